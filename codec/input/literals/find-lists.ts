@@ -116,10 +116,19 @@ export function findLists(text: string): NumberList[] {
 const SENTENCE_START = /[ \t]*\r?\n\s*[1-9a-f][\da-f]*(?: | ?(?:->|<-) ?)[a-z]*[g-z]/iy
 
 /** Whether a value without a comma before it belongs to a sentence above or below a list without brackets. */
-function isWordBeside(text: string, { traits, count, valuesEnd }: NumberList, value: Tokens): boolean {
+function isWordBeside(text: string, list: NumberList, value: Tokens): boolean {
+  const { traits, count, valuesEnd } = list
   const hasOtherBase = traits.based === (value.base === 0 ? count : 0)
   SENTENCE_START.lastIndex = valuesEnd
-  return hasOtherBase || SENTENCE_START.test(text)
+  return hasOtherBase || SENTENCE_START.test(text) || isDateBeside(text, list, value)
+}
+
+/** Whether the list so far is the end of a date or time on the line above, or the value begins one on the line below. */
+function isDateBeside(text: string, { count, valuesStart, valuesEnd }: NumberList, value: Tokens): boolean {
+  const isJoint = (at: number): boolean =>
+    (text[at] === '/' || text[at] === ':') && isDecimal(text.charCodeAt(at - 1)) && isDecimal(text.charCodeAt(at + 1))
+  const touchesDate = (count === 1 && isJoint(valuesStart - 1)) || isJoint(value.end)
+  return touchesDate && text.slice(valuesEnd, value.start).includes('\n')
 }
 
 function updateTraits(traits: MutableTraits, tokens: Tokens, text: string, index: number): void {

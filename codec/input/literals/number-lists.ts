@@ -40,6 +40,15 @@ function languageAt(text: string, bracketAt: number): InputForm | undefined {
     ?.form
 }
 
+/** A separator, a closing bracket, a comment, or the end of a truncated text. */
+const AFTER_VALUE = /\s*(?:[,;\]})#]|\/[/*]|$)/y
+
+/** Escaped binary data has a bracket and a digit by chance, as in `&[0\x00`. */
+function opensLiteral(text: string, { bracket, count, traits, valuesEnd }: NumberList): boolean {
+  AFTER_VALUE.lastIndex = valuesEnd
+  return bracket !== '' && (count > 1 || traits.based > 0 || AFTER_VALUE.test(text))
+}
+
 /** The line of words in front of a literal: its declaration. */
 function declarationAt(text: string, at: number): string {
   const before = text.slice(Math.max(0, at - MAX_LOOK_BEHIND), at)
@@ -80,7 +89,7 @@ export const readNumberLists: FormReader = (source, forced) => {
   const { text } = source
   const all = findLists(text)
     .filter(({ traits }) => !isDashed(traits))
-    .map((list) => ({ list, language: list.bracket === '' ? undefined : languageAt(text, list.start) }))
+    .map((list) => ({ list, language: opensLiteral(text, list) ? languageAt(text, list.start) : undefined }))
   const chosen = withSiblings(text, all, choose(source, all, forced !== undefined))
   const [first] = chosen
   // The fields of a frame can be so short that none of them is chosen.
