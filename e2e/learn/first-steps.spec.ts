@@ -27,11 +27,11 @@ async function expectCopiedHex(page: Page, expected: string): Promise<void> {
 }
 
 test('a request is built and copied', async ({ page }) => {
-  expect(await begin(page, 'Build a request and copy it')).toContain('00 04 73 68 6f 70')
+  expect(await begin(page, 'Build a request and copy it')).toContain('00 05 73 61 6c 65 73')
   await row(page, 'request', 'body.GroupId').locator('.row-value').click()
-  await page.keyboard.type('shop')
+  await page.keyboard.type('sales')
   await page.keyboard.press('Enter')
-  await expect.poll(() => hex(page, 'request')).toContain('000473686f70')
+  await expect.poll(() => hex(page, 'request')).toContain('000573616c6573')
   await expectCopiedHex(page, await hex(page, 'request'))
 })
 
