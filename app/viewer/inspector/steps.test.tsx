@@ -53,7 +53,7 @@ test('a group says what it consists of', async () => {
   await waitFor(() =>
     expect(within(inspector()).getByRole('heading', { name: 'Parts' }).closest('[hidden]')).toBeNull(),
   )
-  await waitFor(() => expect(steps().map(textOf).join()).toContain('5 parts: request_api_key 2'))
+  await waitFor(() => expect(steps().map(textOf).join()).toMatch(/5 parts: request_api_key 2\sB,/))
 })
 
 test('versions show where a field ends and what is new there', async () => {

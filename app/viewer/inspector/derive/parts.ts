@@ -11,7 +11,7 @@ export function partsStep(layout: Layout, row: number, noun = 'part', first = 0)
   if (parts.length === 0) return { about: size, text: first === 0 ? 'of content.' : 'follow.' }
   const named = parts
     .slice(0, MAX_NAMED_PARTS)
-    .map((part) => `${partName(layout, part)} ${String(layout.end(part) - layout.start(part))}`)
+    .map((part) => `${partName(layout, part)} ${String(layout.end(part) - layout.start(part))}\u00a0B`)
   const rest = parts.length - named.length
   const list = rest > 0 ? `${named.join(', ')}, and ${String(rest)} more` : named.join(', ')
   return { about: size, text: `in ${formatQuantity(parts.length, noun)}: ${list}.` }
