@@ -70,19 +70,22 @@ function RecordsTab({ onOpen }: TabProps) {
 /** Shown if the URL names a capture that this browser does not have. Files never leave the machine that opened them. */
 function MissingFile() {
   const name = visibleText(new URLSearchParams(currentUrl().search).get('capture') ?? '')
+  // The URL of a dropped folder has the path of its first file.
+  const folder = /^([^/]+)\//.exec(name)?.[1]
+  const wanted = folder === undefined ? name || 'a capture' : `the folder ${folder}`
+  const remedy = folder === undefined ? 'Choose the file again, or drop it here.' : 'Drop the whole folder here.'
   return (
     <main id="main" className="missing-file" tabIndex={-1} data-page="conversation">
-      <h1 tabIndex={-1}>{`Open ${name === '' ? 'a capture' : name} to continue`}</h1>
+      <h1 tabIndex={-1}>{`Open ${wanted} to continue`}</h1>
       <p>
-        The URL has the filter and the selection, but not the file: files stay on the machine where they are opened.
-        Choose the file again, or drop it here.
+        {`The URL has the filter and the selection, but not the data: files stay on the machine where they are opened. ${remedy}`}
       </p>
       <FileButton
-        variant="solid"
+        variant={folder === undefined ? 'solid' : 'line'}
         label="The file of this link"
         onFiles={(files) => void acceptInput(files).then((isPaste) => isPaste && openFiles(files))}
       >
-        Choose the file
+        {folder === undefined ? 'Choose the file' : 'Choose single files instead'}
       </FileButton>
     </main>
   )
