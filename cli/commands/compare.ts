@@ -13,7 +13,6 @@ import {
   type FrameSpec,
   InputError,
   type Layout,
-  meaningOf,
   openAllCompressed,
   openValues,
   plural,
@@ -90,7 +89,7 @@ async function compare(args: Arguments, io: Io): Promise<number> {
     mistakes,
   } = compareOpened(a.layouts, b.layouts, {
     bytesAsText: format === 'text',
-    namesOwners: format === 'text',
+    isForPeople: format === 'text',
     showSecrets: flagOption(args, 'show-secrets'),
   })
   const real = all.filter((difference) => !difference.incidental)
@@ -108,9 +107,7 @@ async function compare(args: Arguments, io: Io): Promise<number> {
       (mistake) =>
         `${statesDoubt(mistake.message) ? 'In' : 'Cause in'} ${mistake.side.toUpperCase()}: ${describeMistake(mistake)}`,
     ),
-    ...listed.map((difference, i) =>
-      i < MAX_MEANINGS ? formatDifference(difference, a, b) : formatDifference(difference),
-    ),
+    ...listed.map(formatDifference),
     ...(folded > 0 ? [`${plural(folded, 'incidental difference')} (--incidental show)`] : []),
     ...(isSame ? ['No differences.'] : []),
   ]
@@ -161,8 +158,6 @@ async function decodeLike(input: Input, other: Input): Promise<Input> {
   return { ...input, spec, layouts: await openAllCompressed(open(decodeAs(input.bytes, spec), undefined)) }
 }
 
-/** Finding a row by its path takes linear time. */
-const MAX_MEANINGS = 500
 const MAX_VALUE_LENGTH = 100
 /** Characters shown before the first one that differs. */
 const CONTEXT_LENGTH = 30
@@ -181,20 +176,13 @@ function excerpt(text: string, other: string): string {
 }
 
 /** ` (NOT_COORDINATOR)`, or nothing. */
-function formatMeaning(input: Input | undefined, path: string): string {
-  const layout = input?.layouts.find((one) => one.row(path) >= 0)
-  const meaning = layout && layout.shape(layout.row(path)).secret !== true && meaningOf(layout, layout.row(path))
-  return meaning ? ` (${meaning})` : ''
-}
+const formatMeaning = (value: Difference['a'], meaning: string | undefined): string =>
+  meaning && typeof value !== 'object' ? ` (${meaning})` : ''
 
-function formatDifference(
-  { path, pathB = path, kind, a, b, incidental, owners = [] }: Difference,
-  inputA?: Input,
-  inputB?: Input,
-): string {
+function formatDifference({ path, kind, a, b, incidental, owners = [], meanings = [] }: Difference): string {
   const [textA, textB] = [visibleJson(a), visibleJson(b)]
-  const left = excerpt(textA, textB) + (typeof a === 'object' ? '' : formatMeaning(inputA, path))
-  const right = excerpt(textB, textA) + (typeof b === 'object' ? '' : formatMeaning(inputB, pathB))
+  const left = excerpt(textA, textB) + formatMeaning(a, meanings[0])
+  const right = excerpt(textB, textA) + formatMeaning(b, meanings[1])
   const { mark, word } = DIFFERENCE_LABELS[kind]
   const values = kind === 'changed' ? `${left} -> ${right}` : kind === 'added' ? right : left
   const place = owners.length > 0 ? `${path} (${owners.join(' / ')})` : path

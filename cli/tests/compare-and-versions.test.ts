@@ -36,14 +36,16 @@ describe('compare', () => {
     )
   })
 
-  it('names the owner of every difference, but only in text', async () => {
+  it('names the owner and the meaning of every difference, but only in text', async () => {
     const metadata = (leaderId: number) => {
       const partitions = Array.from({ length: 600 }, (_, i) => ({ partitionIndex: 100 + i, leaderId }))
       const body = { topics: [{ name: 'sales', partitions }] }
       return hexEncode(encodeFrame({ side: 'response', apiKey: 3, version: 12, body }))
     }
-    const inputs = [metadata(1), metadata(2), '--api', 'Metadata', '--version', '12', '--side', 'response'] as const
-    expect((await compare(...inputs)).out).toContain('body.Topics[0].Partitions[599].LeaderId (sales-699): 1 -> 2')
+    const inputs = [metadata(1), metadata(-1), '--api', 'Metadata', '--version', '12', '--side', 'response'] as const
+    expect((await compare(...inputs)).out).toContain(
+      'body.Topics[0].Partitions[599].LeaderId (sales-699): 1 -> -1 (no leader known)',
+    )
     expect((await compare(...inputs, '-f', 'json')).out).not.toContain('sales')
   })
 

@@ -7,6 +7,7 @@ import type { Layout } from '../layout/layout.ts'
 import { isIndexed } from '../layout/path.ts'
 import { findSecrets, overlaps } from '../layout/secrets.ts'
 import { printable } from '../output/format-value.ts'
+import { meaningOf } from '../output/meaning.ts'
 import { nameOwners } from '../output/owners.ts'
 import { nodeValue } from '../output/shown-value.ts'
 import { hasParts, type DifferenceKind } from './align.ts'
@@ -26,8 +27,10 @@ export interface Difference {
   readonly a: Json
   readonly b: Json
   readonly incidental: boolean
-  /** @internal The names of the elements that it is in, from the outside in. Only with `namesOwners`. */
+  /** @internal The names of the elements that it is in, from the outside in. Only with `isForPeople`. */
   readonly owners?: readonly string[]
+  /** @internal What `a` and `b` stand for, such as an error's name. Only with `isForPeople`. */
+  readonly meanings?: readonly (string | undefined)[]
 }
 
 export interface Comparison {
@@ -46,7 +49,7 @@ export interface CompareOptions {
 interface ValueOptions extends CompareOptions {
   /** Whether printable bytes are given as text instead of hex. */
   readonly bytesAsText?: boolean
-  readonly namesOwners?: boolean
+  readonly isForPeople?: boolean
 }
 
 export const DIFFERENCE_LABELS: Readonly<Record<DifferenceKind, { readonly mark: string; readonly word: string }>> = {
@@ -84,7 +87,7 @@ export function compareOpened(a: readonly Layout[], b: readonly Layout[], option
       b: valueInB(right),
       incidental,
       ...(right && pathB !== path && { pathB }),
-      ...(options.namesOwners && { owners: listOwners(left ?? right!) }),
+      ...(options.isForPeople && { owners: listOwners(left ?? right!), meanings: [left, right].map(findMeaning) }),
     })
   }
   differences.sort((x, y) => Number(x.incidental) - Number(y.incidental))
@@ -92,6 +95,9 @@ export function compareOpened(a: readonly Layout[], b: readonly Layout[], option
 }
 
 type Secrets = ReadonlyMap<Layout, readonly Range[]>
+
+const findMeaning = (node: Node | undefined): string | undefined =>
+  node && node.shape.secret !== true ? meaningOf(node.layout, node.row) : undefined
 
 /** Leaves out the elements that have only an index, which the path gives. */
 function listOwners({ layout, row }: Node): string[] {
