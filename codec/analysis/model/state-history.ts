@@ -23,7 +23,7 @@ import { endingBy } from '../facts/transaction-endings.ts'
 export type StateSubject = string | Partition | Producer | Transaction | LoggedTransaction | Quorum | SharePartition
 
 /** Limits for the subjects of one frame. The partitions that it has changed come first. */
-const MAX_PARTITIONS = 8
+export const MAX_PARTITIONS = 8
 const MAX_SUBJECTS = 24
 
 export class StateHistory {

@@ -6,11 +6,13 @@ import { ConversationAnalysis } from '../analysis.ts'
 import { drawFinding } from './finding-diagram.ts'
 
 it.each([
-  ['It waits for b-0.', 'leads b-0 +1'],
-  ['It waits.', 'leads a-0 +1'],
-])('labels the broker of the step "%s" with "%s"', async (text, role) => {
+  ['It waits for b-0.', 'leads b-0 +1', 1],
+  ['It waits.', 'leads a-0 +1', 1],
+  ['It waits for b-40.', 'leads b-40 +99', 50],
+])('labels the broker of the step "%s" with "%s"', async (text, role, length) => {
   const scene = new Scene()
-  const topics = ['a', 'b'].map((name) => ({ name, partitions: [{ leaderId: 1 }] }))
+  const partitions = Array.from({ length }, (_, partitionIndex) => ({ partitionIndex, leaderId: 1 }))
+  const topics = ['a', 'b'].map((name) => ({ name, partitions }))
   const frame = scene.connect().call(0, 'Metadata v9', ALL_TOPICS, { ...metadata(1), topics })
   const analysis = new ConversationAnalysis(scene.list)
   for (const [i, bytes] of scene.frames.entries()) analysis.search(i, bytes, [])

@@ -3,6 +3,7 @@ import { visibleText } from '../../bytes/visible-text.ts'
 import { traitsOf } from '../api-traits.ts'
 import { type EvidenceStep, rankByMention } from '../findings/evidence.ts'
 import { Partition } from '../model/partitions.ts'
+import { MAX_PARTITIONS } from '../model/state-history.ts'
 import { hasFailed } from '../outcome.ts'
 import type { Lane } from './diagram.ts'
 import type { Sequence } from './sequence.ts'
@@ -24,9 +25,10 @@ export function withRoles(
   const subjects = new Set(proofs.flatMap((frame) => states?.subjectsOf(frame) ?? []))
   // A frame can have hundreds of partitions, and a role has room for one name.
   const rankOf = rankByMention(evidence.map(({ text }) => text))
-  const partitions = [...subjects]
-    .filter((subject) => subject instanceof Partition)
-    .sort((a, b) => rankOf(a.name) - rankOf(b.name))
+  const inProofs = [...subjects].filter((subject) => subject instanceof Partition)
+  // The subjects of a large frame are only a sample, which must not be counted.
+  const others = inProofs.length >= MAX_PARTITIONS ? analysis.notes.model.partitions : []
+  const partitions = [...new Set([...inProofs, ...others])].sort((a, b) => rankOf(a.name) - rankOf(b.name))
   const brokerRole = (lane: number): string | undefined => {
     const connection = connections.find((one) => lanes.brokerOf(one) === lane)
     if (connection === undefined) return undefined
