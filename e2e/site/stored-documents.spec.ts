@@ -194,10 +194,10 @@ freshTest('without a storage, Forward still finds the newest edit', async ({ pag
 async function duplicate(page: Page): Promise<Page> {
   const other = await page.context().newPage()
   await other.goto(page.url())
-  const tab = await page.evaluate(() => ({ state: history.state as unknown, items: { ...sessionStorage } }))
+  const tab = await page.evaluate(() => ({ state: history.state as unknown, items: JSON.stringify(sessionStorage) }))
   await other.evaluate(({ state, items }) => {
     history.replaceState(state, '')
-    Object.assign(sessionStorage, items)
+    Object.assign(sessionStorage, JSON.parse(items))
   }, tab)
   await other.reload()
   return other
