@@ -223,7 +223,7 @@ it('finds no frame in prose and logs without bytes', { tags: 'slow' }, async () 
       expect(isInputProblem(input) ? input.problem : 'no-bytes', text).toBe('no-bytes')
     },
   )
-  await fc.assert(property, { numRuns: runs(2000) })
+  await fc.assert(property, { numRuns: runs(2000), examples: [[['v12 We added a bad feed'], 'nothing']] })
 })
 
 const API_VERSIONS = '0000000f0012000000000001000568656c6c6f'

@@ -4,6 +4,10 @@ import { base64Value } from './base64-decoder.ts'
 
 const MAX_TYPOS = 2
 const MIN_DIGITS = 16
+/** "added" and "bad" have only hex digits, but are not whole bytes. */
+const ODD_WORD = /\b[a-f](?:[a-f]{2}){1,3}\b/gi
+
+const isSentence = (text: string): boolean => (text.match(ODD_WORD)?.length ?? 0) > 1
 
 /** Whether the character at an offset is in a word of digits, in a text that is almost only hexadecimal digits. */
 export function isTypoInHex(text: string, at: number): boolean {
@@ -22,7 +26,7 @@ export function isTypoInHex(text: string, at: number): boolean {
     if (hexValue(code) >= 0) digits++
     else if (!isSpace(code) && code !== 0x3a && code !== 0x2c && code !== 0x2d) typos++
   }
-  return typos <= MAX_TYPOS && digits >= MIN_DIGITS
+  return typos <= MAX_TYPOS && digits >= MIN_DIGITS && !isSentence(text)
 }
 
 /** The offset of the only wrong character in a text of base64 lines, or -1 where it is not such a text. */
