@@ -6,6 +6,7 @@ import {
   type Diagram,
   drawFinding,
   type Exchange,
+  findById,
   formatMermaid,
   formatNumber,
   type FrameList,
@@ -77,7 +78,7 @@ export class MermaidDiagram {
   }
 
   async #drawFinding(id: string): Promise<Diagram> {
-    const finding = this.#analysis.inspection.findings.report().find((one) => one.id === id)
+    const finding = findById(this.#analysis.inspection.findings.report(), id)
     if (!finding) throw new UsageError(`there is no finding ${quotedText(id)}${this.#listCommands()}`)
     const { evidence } = finding
     return withStepTexts(await drawFinding(() => Promise.resolve(this.#bytes), this.#analysis, evidence, []), evidence)

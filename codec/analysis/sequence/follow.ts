@@ -3,6 +3,7 @@ import { API } from '../../catalog/api-keys.ts'
 import type { Connection } from '../../conversation/frame-list.ts'
 import type { ConversationAnalysis } from '../analysis.ts'
 import { isFirst } from '../exchanges.ts'
+import { findById } from '../findings/find-by-id.ts'
 import type { FindingSubject } from '../findings/finding-log.ts'
 import type { Session } from '../model/parties.ts'
 import type { Partition } from '../model/partitions.ts'
@@ -164,7 +165,7 @@ function transactionScope(analysis: ConversationAnalysis, name: string): FollowS
 /** A finding's occurrences and evidence, and what its subject did around them. */
 function findingScope(analysis: ConversationAnalysis, id: string): FollowScope {
   const { list } = analysis
-  const finding = analysis.inspection.findings.report().find((one) => one.id === id)
+  const finding = findById(analysis.inspection.findings.report(), id)
   if (!finding) return { includes: () => false }
   const { occurrences, evidence, subject, start, end } = finding
   const events = evidence.flatMap((step) => step.events)

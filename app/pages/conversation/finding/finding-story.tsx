@@ -2,6 +2,7 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import {
   type EvidenceRow,
+  findById,
   type Finding,
   formatFollowed,
   type FrameRange,
@@ -40,7 +41,7 @@ export function FindingStory(props: FindingStoryProps) {
   // Until the analysis has ended, the id can be that of another finding. Live traffic has no end.
   const isProvisional = useConversationState((open) => open.overview?.isFinal === false && !open.isLive)
   const files = useConversationState((open) => open.files)
-  const finding = isProvisional ? undefined : overview?.findings.find((one) => one.id === id)
+  const finding = isProvisional ? undefined : findById(overview?.findings ?? [], id)
   const needsOverview = !(overview?.isFinal === true && finding)
   useEffect(() => {
     if (!needsOverview) return undefined
