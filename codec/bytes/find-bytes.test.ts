@@ -19,6 +19,10 @@ it.each<[string, string, string[]]>([
   ['ac 02 d8 04', '300', ['0-2 unsigned varint', '2-4 varint']],
   ['bc 2e 71 43 48 0c 4d 61 a7 5a 5d 4a b0 ba f8 5a', 'vC5xQ0gMTWGnWl1KsLr4Wg', ['0-16 uuid']],
   ['3f e0 00 00 00 00 00 00', '0.5', ['0-8 float64']],
+  ['12 01 02', '0x1, 0x2', ['1-3 hex']],
+  ['12 31 20 32', '1 2', ['1-4 text']],
+  ['10 41 05', '104, 105', []],
+  ['01 23', '0x123', ['0-2 int16']],
   ['73 68', 'nothing', []],
   ['73 68', '', []],
 ])('in %s, %s is found as %j', (hex, text, expected) => {

@@ -1,6 +1,6 @@
 /** Searches bytes for what the user types: hex, text, or a number in the encodings that Kafka uses. */
-import { hexDecode } from './hex.ts'
 import type { Range } from './range.ts'
+import { parseTypedHex } from './typed-hex.ts'
 import { utf8Encode } from './utf8.ts'
 import { uuidBytes } from './uuid.ts'
 import { uvarintBytes } from './varint.ts'
@@ -52,7 +52,7 @@ interface Pattern {
 function patternsOf(text: string, form: SearchForm): Pattern[] {
   const trimmed = text.trim()
   const all: readonly (readonly [form: SearchForm, as: string, pattern: Uint8Array | null])[] = [
-    ['hex', 'hex', hexDecode(trimmed.replace(/0x|[\s,:]/gi, ''))],
+    ['hex', 'hex', parseTypedHex(text)],
     ['text', 'text', utf8Encode(text)],
     ['text', 'uuid', /^[\w-]{22}$/.test(trimmed) ? uuidBytes(trimmed) : null],
     ...numbersOf(trimmed).map(([as, pattern]) => ['number', as, pattern] as const),

@@ -18,9 +18,10 @@ import {
   type Value,
   type ValueCode,
   signedText,
+  HEX_HINT,
+  parseTypedHex,
 } from '../../../codec/index.ts'
 import type { WireType } from '../../text/reference/wire-types.ts'
-import { HEX_HINT, parseTypedHex } from '../../text/typed-hex.ts'
 import { parseText } from '../../viewer/editors/parse-text.ts'
 
 export interface BitGroup {

@@ -1,9 +1,16 @@
 /** Searches and ranks APIs, fields, error codes, concepts, lessons, pages, settings and KIPs. */
-import { formatVersions, getApi, hexEncode, listApis, plural, type ApiInfo } from '../../../codec/index.ts'
+import {
+  formatVersions,
+  getApi,
+  hexEncode,
+  listApis,
+  plural,
+  type ApiInfo,
+  parseTypedHex,
+} from '../../../codec/index.ts'
 import { getUnit, unitsOfKind } from '../../text/course.ts'
 import { apiReferenceHref } from '../../text/reference/articles.ts'
 import { STORIES, STORY_STEPS } from '../../text/stories.ts'
-import { parseTypedHex } from '../../text/typed-hex.ts'
 import { apiExampleHref, apiHref, PASTE_HREF } from '../../routing/router.ts'
 import { exampleHref, CONCEPTS } from './concepts.ts'
 import { findKeyword } from './find-keyword.ts'

@@ -1,6 +1,5 @@
 /** The record batches that the exercises and the broker track share, in hex. */
-import { crc32c, encodeScalar, hexEncode } from '../../../codec/index.ts'
-import { parseTypedHex } from '../../text/typed-hex.ts'
+import { crc32c, encodeScalar, hexEncode, parseTypedHex } from '../../../codec/index.ts'
 
 export const RECORD = { key: 'k', value: 'hello' } as const
 /** The rest of the record after its timestamp delta: offset delta 0, the key, the value and no headers. */

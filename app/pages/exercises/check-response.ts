@@ -13,8 +13,8 @@ import {
   preferJoinedFields,
   sameBytes,
   type Layout,
+  parseTypedHex,
 } from '../../../codec/index.ts'
-import { parseTypedHex } from '../../text/typed-hex.ts'
 import {
   describeField,
   describeLocation,

@@ -1,7 +1,6 @@
 import { crc32 } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { applyEdit, crc32c, decodeFrame, hexEncode } from '../../../codec/index.ts'
-import { parseTypedHex } from '../../text/typed-hex.ts'
+import { applyEdit, crc32c, decodeFrame, hexEncode, parseTypedHex } from '../../../codec/index.ts'
 import { int32Hex } from './batch.ts'
 import { buildFrame, extractHex, findGapOffset, findMistake, REQUEST_SPEC, widenGap, withoutGap } from './check.ts'
 import { EXERCISES } from './exercises.ts'

@@ -20,9 +20,9 @@ import {
   utf8Decode,
   type Diagnosis,
   type Layout,
+  parseTypedHex,
 } from '../../../codec/index.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
-import { parseTypedHex } from '../../text/typed-hex.ts'
 import type { Exercise } from './exercises.ts'
 import { describeField, explainDiagnosis, explainProblem, listFaults, type SolutionMistake } from './mistake.ts'
 

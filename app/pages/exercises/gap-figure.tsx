@@ -1,7 +1,6 @@
 /** The place that an exercise asks to fill: a slot for the typed bytes, between the given fields around it. */
 import { type ReactNode, useMemo } from 'react'
-import { decodeAs, hexEncode } from '../../../codec/index.ts'
-import { parseTypedHex } from '../../text/typed-hex.ts'
+import { decodeAs, hexEncode, parseTypedHex } from '../../../codec/index.ts'
 import { leafAt, nextLeaf, previousLeaf } from '../../viewer/grid/leaves.ts'
 import { buildFrame, findGapOffset, REQUEST_SPEC } from './check.ts'
 import type { Exercise } from './exercises.ts'

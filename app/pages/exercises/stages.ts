@@ -1,8 +1,7 @@
 /** The track "Write a broker", as data: for each stage a request, the rules for its response, and one correct response. */
-import { API, encodeFrame, type FrameSpec, type Value } from '../../../codec/index.ts'
+import { API, encodeFrame, type FrameSpec, type Value, parseTypedHex } from '../../../codec/index.ts'
 import { getUnit, STAGE_NAMES } from '../../text/course.ts'
 import type { ArticleInfo } from '../../text/reference/articles.ts'
-import { parseTypedHex } from '../../text/typed-hex.ts'
 import { BATCH_BYTES, LONG_BATCH_BYTES, RECORD } from './batch.ts'
 import * as rules from './response-rules.ts'
 

@@ -58,11 +58,13 @@ describe('bytes as text', () => {
     expect(naturalForm(bytes.subarray(0, 2))).toBe('text')
   })
   it('takes hex with separators and prefixes', () => {
-    for (const typed of ['0x68, 69:FF', '68 69 fF', ' 6869FF ', '6 8 6 9 f f', '68\u00a069\nff'])
+    for (const typed of ['0x68, 69:FF', '68 69 fF', ' 6869FF ', '68\u00a069\nff'])
       expect(bytesOfText('hex', typed), typed).toEqual({ value: bytes })
   })
   it('says what is wrong with half a byte and with foreign letters', () => {
-    expect(bytesOfText('hex', '686')).toHaveProperty('message')
+    for (const typed of ['686', '6 8 6 9 f f', '104, 105'])
+      expect(bytesOfText('hex', typed), typed).toEqual({ message: 'half a byte: hex needs two digits per byte' })
+    expect(parseText('uuid', 'bc2e714-3480c-4d61-a75a-5d4ab0baf85a')).toHaveProperty('message')
     expect(bytesOfText('hex', 'zz')).toHaveProperty('message')
     expect(bytesOfText('base64', '?')).toHaveProperty('message')
   })

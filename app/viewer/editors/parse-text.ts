@@ -1,5 +1,5 @@
 /** Converts typed text to a value of a type, or gives the sentence that says why it does not fit. */
-import { base64UrlEncode, hexDecode, type Value, type ValueCode } from '../../../codec/index.ts'
+import { base64UrlEncode, parseTypedHex, type Value, type ValueCode } from '../../../codec/index.ts'
 
 export type Parsed = { readonly value: Value; readonly message?: undefined } | { readonly message: string }
 
@@ -73,7 +73,7 @@ function parseFloating(code: ValueCode, text: string): Parsed {
 /** Kafka writes a uuid as 22 letters of URL-safe base64; the dashed form and 32 hexadecimal digits mean the same bytes. */
 function parseUuid(text: string): Parsed {
   const trimmed = text.trim().replace(/={1,2}$/, '')
-  const bytes = hexDecode(trimmed.replaceAll('-', ''))
+  const bytes = parseTypedHex(trimmed.replaceAll('-', ' '))
   if (bytes?.length === 16) return { value: base64UrlEncode(bytes) }
   const base64 = trimmed.replaceAll('+', '-').replaceAll('/', '_')
   if (/^[\w-]{21}[AQgw]$/.test(base64)) return { value: base64 }

@@ -2,8 +2,9 @@
 import {
   base64Decode,
   base64Encode,
-  hexDecode,
+  explainRefusedHex,
   hexEncode,
+  parseTypedHex,
   utf8Decode,
   utf8Encode,
   printable,
@@ -26,36 +27,12 @@ export function textOfBytes(form: BytesForm, bytes: Uint8Array): string {
   }
 }
 
-/**
- * Parses hex digits that have only spaces between them; null for any other text. It is a single pass, because a regular
- * expression takes a second for a large pasted value.
- */
-function plainHex(text: string): Uint8Array | null {
-  const bytes = new Uint8Array(text.length >> 1)
-  let digits = 0
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i)
-    if (code === 0x20) continue
-    const letter = code | 0x20
-    const digit = code >= 0x30 && code <= 0x39 ? code - 0x30 : letter >= 0x61 && letter <= 0x66 ? letter - 0x57 : -1
-    if (digit < 0) return null
-    bytes[digits >> 1]! |= digits % 2 === 0 ? digit << 4 : digit
-    digits++
-  }
-  return digits % 2 === 0 ? bytes.slice(0, digits >> 1) : null
-}
-
 /** The bytes that `text` describes, or a sentence that says why it does not fit. */
 export function bytesOfText(form: BytesForm, text: string): { value: Uint8Array } | { message: string } {
   if (form === 'text') return { value: utf8Encode(text) }
   if (form === 'hex') {
-    const plain = plainHex(text)
-    if (plain) return { value: plain }
-    const digits = text.replace(/0x|[\s:,]/gi, '')
-    const value = hexDecode(digits)
-    if (value) return { value }
-    const half = /^[0-9a-f]*$/i.test(digits)
-    return { message: half ? 'half a byte: hex needs two digits per byte' : 'hex has the digits 0 to 9 and a to f' }
+    const value = parseTypedHex(text)
+    return value ? { value } : { message: explainRefusedHex(text) }
   }
   const value = base64Decode(text.replace(/\s/g, ''))
   return value ? { value } : { message: 'not base64: groups of four letters of A to Z, a to z, 0 to 9, + and /' }

@@ -1,5 +1,6 @@
 /** Recognises how a key or value names its schema: the prefixes and headers of Confluent, Apicurio, AWS Glue and Avro. */
-import { hexDecode, hexEncode } from '../../bytes/hex.ts'
+import { hexEncode } from '../../bytes/hex.ts'
+import { parseTypedHex } from '../../bytes/typed-hex.ts'
 import { int32At, int64At } from '../../bytes/numbers.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { unzigzag32, uvarintAt, varintEnd } from '../../bytes/varint.ts'
@@ -41,7 +42,7 @@ export const formatGuid = (bytes: Uint8Array): string =>
 export const GUID_NOTATION: Notation = {
   name: 'uuid',
   parse: (text) => {
-    const value = hexDecode(text.replace(/[\s-]/g, ''))
+    const value = parseTypedHex(text.replaceAll('-', ' '))
     return value?.length === 16 ? { value } : { message: 'a uuid is 32 hexadecimal digits, with or without dashes' }
   },
 }
