@@ -7,6 +7,8 @@ import { cpuTime, meetOtherBuild } from '../measure.mjs'
 /** For each source of frames and each number of mistakes. */
 const TRIALS = 1000
 const TRIALS_PER_UNKNOWN_KIND = 300
+/** For each kind of loop and each length. */
+const LOOP_TRIALS = 300
 const TIMED_TRIALS = 100
 const SEED = 20270101
 
@@ -15,6 +17,8 @@ const importTestData = async (name) =>
 const { exampleFrames, recordedFrames, generateTrials, isIdentified, isRestored, isSure } =
   await importTestData('diagnosis-trials')
 const { generateSlips, judgeFirstFix, MAX_WRONG_FIXES, SLIPS } = await importTestData('slip-trials')
+const { generateLoopTrials, judgeLoopCause, LOOP_GOALS, LOOP_LENGTHS, MAX_LOOP_SURE_AND_WRONG } =
+  await importTestData('loop-trials')
 const { judgeCause, MAX_SURE_AND_WRONG, UNKNOWN_MISTAKES } = await importTestData('unknown-mistakes')
 
 /** @type {(count: number, total?: number) => { value: number, unit: string }} */
@@ -43,12 +47,40 @@ export function rows() {
     }),
   )
   return [
+    ...loops(sources['recorded frames']),
     ...restored,
     ...slips(sources['recorded frames']),
     ...unknownMistakes(sources['recorded frames']),
     ...withoutContext(all),
     ...times(Object.values(sources).flat()),
   ]
+}
+
+const LOOP_NAMES = { element: 'array element', record: 'record', batch: 'batch header' }
+
+/** @param {readonly import('../../codec/testdata/diagnosis-trials.ts').SoundFrame[]} frames */
+function loops(frames) {
+  return Object.entries(LOOP_NAMES).flatMap(([loop, name]) =>
+    LOOP_LENGTHS.flatMap((length) => {
+      const counts = { right: 0, hedged: 0, sure: 0, none: 0 }
+      let slowest = 0
+      for (const trial of generateLoopTrials(frames, loop, length, LOOP_TRIALS, SEED)) {
+        meetOtherBuild()
+        const before = process.cpuUsage()
+        const diagnosis = diagnose(trial.broken, trial.known)
+        slowest = Math.max(slowest, cpuTime(before))
+        counts[judgeLoopCause(loop, trial, diagnosis)]++
+      }
+      const what = `in every ${name} of ${length}`
+      return [
+        { what: `${what}: right cause`, ...share(counts.right, LOOP_TRIALS), goal: LOOP_GOALS[loop], isLeast: true },
+        { what: `${what}: wrong and sure`, ...share(counts.sure, LOOP_TRIALS), goal: MAX_LOOP_SURE_AND_WRONG },
+        ...(length === LOOP_LENGTHS.at(-1)
+          ? [{ what: `${what}: slowest`, value: slowest, unit: 'ms', goal: 1000 }]
+          : []),
+      ]
+    }),
+  )
 }
 
 function slips(frames) {

@@ -2,7 +2,7 @@
  * Makes the mistakes of real encoders in sound frames, to measure the diagnosis. It re-encodes the rows of a layout and shares
  * no code with `diagnose/repair/`. For tests and benchmarks only.
  */
-import { concat, sameBytes } from '../bytes/byte-arrays.ts'
+import { concat, sameBytes, viewOf } from '../bytes/byte-arrays.ts'
 import { crc32c } from '../bytes/crc32c.ts'
 import { unzigzag32, uvarintAt, uvarintBytes } from '../bytes/varint.ts'
 import { int16Bytes, int32Bytes } from '../diagnose/cause/change-bytes.ts'
@@ -23,6 +23,11 @@ type Fault =
   | 'one'
   | 'one-more'
   | 'unsigned'
+  | IntegerType
+
+const INTEGER_WIDTHS = { int8: 1, int16: 2, int32: 4, int64: 8 }
+type IntegerType = keyof typeof INTEGER_WIDTHS
+const INTEGER_TYPES = Object.keys(INTEGER_WIDTHS) as IntegerType[]
 
 export interface MistakeKind {
   readonly name: string
@@ -40,6 +45,10 @@ const named =
 const isSize: Test = (layout, row) => layout.start(row) === 0 && layout.isLeaf(row)
 const inBatch: Test = (layout, row) =>
   layout.lineage(row).some((at) => ['batch', 'message'].includes(layout.shape(at).role))
+const hasCode =
+  (code: RegExp): Test =>
+  (layout, row) =>
+    code.test(layout.shape(row).code)
 const isEmptyTags: Test = (layout, row) => layout.shape(row).role === 'tagCount' && layout.value(row) === 0
 const isCompact: Test = (layout, row) =>
   /^compact(?:Count|Measure)$/.test(layout.shape(row).role) || /^compact(?:String|Bytes)$/.test(layout.shape(row).code)
@@ -91,6 +100,40 @@ export const MISTAKE_KINDS: readonly MistakeKind[] = [
   once('record count too high', 'one-more', named('recordCount')),
   once('CRC left at zero', 'zero', named('crc')),
 ]
+
+const isNumberField: Test = (layout, row) =>
+  layout.shape(row).role === 'field' && /^(?:bool|u?int\d+|uuid)$/.test(layout.shape(row).code)
+const isIntegerValue: Test = (layout, row) => /^int\d+$/.test(layout.shape(row).code) && !isClassic(layout, row)
+
+/** The integer in each of these widths that can hold its value. */
+const otherWidths = (types: readonly IntegerType[], applies: Test): MistakeKind[] =>
+  types.map((type) =>
+    always(`an ${type}`, type, (layout, row) => {
+      if (!applies(layout, row)) return false
+      const value = BigInt(layout.value(row) as number | bigint)
+      return BigInt.asIntN(8 * INTEGER_WIDTHS[type], value) === value
+    }),
+  )
+
+/** One wrong line of an encoder, by what its loop writes. `loop-trials.ts` confines each to one field. */
+export const LOOP_MISTAKES = {
+  element: [
+    always('omitted', 'omit', isNumberField),
+    ...otherWidths(['int16', 'int32', 'int64'], isIntegerValue),
+    always('no tag buffer', 'omit', isEmptyTags),
+    always('an extra tag buffer', 'add-zero', isEmptyTags),
+    always('a classic length', 'classic', isCompact),
+    always('a compact length', 'compact', isClassic),
+    always('a length without +1', 'no-plus-one', isCompact),
+    always('a length of the wrong width', 'width', isClassic),
+  ],
+  record: [
+    always('omitted', 'omit', (layout, row) => /^(?:attributes|headerCount)$/.test(layout.shape(row).name)),
+    always('no zigzag', 'unsigned', hasCode(/^var(?:int|long)$/)),
+    ...otherWidths(['int16', 'int32'], hasCode(/^var(?:int|long)$/)),
+  ],
+  batch: [always('omitted', 'omit', hasCode(/^u?int\d/)), ...otherWidths(INTEGER_TYPES, hasCode(/^u?int\d/))],
+} satisfies Record<string, readonly MistakeKind[]>
 
 /** The frame with these mistakes; undefined if one of them changes nothing. `pick` chooses the row of a local mistake. */
 export function encodeFaulty(
@@ -144,6 +187,8 @@ class FaultyEncoder {
     const { role, code } = layout.shape(row)
     if (has(row, 'omit')) return NOTHING
     if (isCompact(layout, row) || isClassic(layout, row)) return this.#sized(row, after)
+    const type = INTEGER_TYPES.find((one) => has(row, one))
+    if (type) return this.#integer(row, after).slice(-INTEGER_WIDTHS[type])
     if (role === 'checksum') return int32Bytes(has(row, 'zero') ? 0 : crc32c(after, 0, after.length))
     if (has(row, 'one-more')) return int32Bytes(Number(layout.value(row)) + 1)
     if (role === 'measure' && code !== 'int32')
@@ -152,6 +197,15 @@ class FaultyEncoder {
     const own = has(row, 'count-itself') ? (isSize(layout, row) ? 4 : 12) : 0
     const bytes = role === 'measure' ? int32Bytes(after.length + own) : this.#original(row)
     return has(row, 'swap') && /^(?:u?int|float)\d/.test(code) ? bytes.reverse() : bytes
+  }
+
+  /** The row's number as an int64. */
+  #integer(row: number, after: Uint8Array): Uint8Array {
+    const { role } = this.layout.shape(row)
+    const own = role === 'measure' ? after.length : (this.layout.value(row) as number | bigint)
+    const bytes = new Uint8Array(8)
+    viewOf(bytes).setBigInt64(0, BigInt(role === 'checksum' ? crc32c(after, 0, after.length) : own))
+    return bytes
   }
 
   /** A length, with the content if that is in the same row. */
