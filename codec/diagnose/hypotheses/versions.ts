@@ -38,7 +38,11 @@ export function* otherVersion(probe: Probe): Iterable<FixAttempt> {
   const { side = 'request' } = spec
   const isInHeader = side === 'request' && hasHeader(spec)
   const at = probe.headerStart + 2
-  for (let version = api.versions.hi; version >= api.versions.lo; version--) {
+  const { lo, hi } = api.versions
+  const distance = (version: number): number => Math.abs(version - (spec.version ?? hi))
+  // Of versions that fit equally, the first is named.
+  const nearestFirst = Array.from({ length: hi - lo + 1 }, (_, i) => hi - i).sort((a, b) => distance(a) - distance(b))
+  for (const version of nearestFirst) {
     if (version === spec.version) continue
     const facts = { asked: spec.version ?? 'none', version }
     const body = probe.bodyStart
