@@ -133,7 +133,10 @@ function fixText(
   secrets: Parameters<typeof hexPairs>[1],
   showSecrets: boolean,
 ): string[] {
-  return (fix?.changes ?? []).slice(0, MAX_CHANGES).map((change) => changeText(change, bytes, secrets, showSecrets))
+  const changes = fix?.changes ?? []
+  const shown = changes.slice(0, MAX_CHANGES).map((change) => changeText(change, bytes, secrets, showSecrets))
+  const more = changes.length - MAX_CHANGES
+  return more > 0 ? [...shown, `and ${plural(more, 'more change')} (--format json has the whole fix)`] : shown
 }
 
 const MAX_CHANGES = 8
