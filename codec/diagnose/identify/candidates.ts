@@ -236,7 +236,7 @@ const MAX_UNSIZED_LENGTH = 65_536
 function findFitting(context: Context, specs: Iterable<FrameSpec>, keepAll: boolean): Candidate[] {
   const { bytes, meter, sizeMatch } = context
   const found: Candidate[] = []
-  const shortlist = bytes.length > PREFIX_BYTES ? shortlistByPrefix(context, specs) : specs
+  const shortlist = bytes.length > PREFIX_BYTES ? shortlistByPrefix(context, specs, keepAll) : specs
   const size =
     sizeMatch === 'near' || (keepAll && sizeMatch === 'none')
       ? [{ start: 0, end: 4, bytes: int32Bytes(bytes.length - 4) }]
@@ -372,20 +372,20 @@ function ofKnownVersion({ bytes, meter }: Context, spec: FrameSpec): Layout | un
   return undefined
 }
 
-/** The specs that fit the start of the bytes best. */
-function shortlistByPrefix(context: Context, specs: Iterable<FrameSpec>): FrameSpec[] {
+/** The specs that fit the start of the bytes best. With `keepsBroken`, a mistake there does not rule one out. */
+function shortlistByPrefix(context: Context, specs: Iterable<FrameSpec>, keepsBroken: boolean): FrameSpec[] {
   const { bytes, meter } = context
   const start = bytes.subarray(0, PREFIX_BYTES)
   const length = Math.max(bytes.length, context.sizeMatch === 'none' ? 0 : int32At(bytes, 0))
   return [...specs]
     .flatMap((spec) => {
-      if (!meter.mayTry || !mayFit(start, spec, length)) return []
+      if (!meter.mayTry || !(keepsBroken || mayFit(start, spec, length))) return []
       const layout = decodePlain(start, spec)
       meter.skim(layout)
       const fits = layout.problems.every(
         ({ code, severity, actual }) => !isBroken(severity) || (TRUNCATION_CODES.has(code) && Number(actual) <= length),
       )
-      return fits ? [{ spec, score: scoreLayout(context, spec, layout, true).score }] : []
+      return fits || keepsBroken ? [{ spec, score: scoreLayout(context, spec, layout, true).score }] : []
     })
     .sort((a, b) => b.score - a.score)
     .slice(0, MAX_FULL_DECODES)
