@@ -27,8 +27,9 @@ import { type Hypothesis, Probe } from './hypotheses/probe.ts'
 import { decodesCleanly, isStructural, severeProblems } from './severe-problems.ts'
 import { onlyErrorCode, otherSide, otherVersion, wrongFrameVersion } from './hypotheses/versions.ts'
 import { otherHeaderVersion, wrongCorrelationId } from './hypotheses/header.ts'
+import { wrongBatchField } from './hypotheses/batch-fields.ts'
 import { nullFields, wrongEncoding } from './hypotheses/encoding.ts'
-import { batchCountsItself, littleEndianBatches, wrongChecksum } from './hypotheses/records.ts'
+import { littleEndianBatches, provenBatchLengths, wrongChecksum } from './hypotheses/records.ts'
 import { noSize, oddSize, oddSizeOf, surplusBytes, wrongSize } from './hypotheses/size.ts'
 import { misplacedThrottleTime } from './hypotheses/throttle-time.ts'
 import { valueVersion } from './hypotheses/value-version.ts'
@@ -48,7 +49,7 @@ import {
 import { decodeAs, decodePlain } from '../frame/decode.ts'
 import { type Remark, remarksOn } from './remarks.ts'
 import { isCompleteSpec, recognise, type Recognised } from './identify/recognise.ts'
-import { consequencesOf, rootCauseOf } from './cause/root-cause.ts'
+import { consequencesOf, HIDDEN_BATCH_MISTAKES, rootCauseOf } from './cause/root-cause.ts'
 import { spliced } from '../bytes/byte-arrays.ts'
 import { strictBreaks } from './cause/strict-break.ts'
 import { BATCH_HYPOTHESES, costOf, ranked, tryHypotheses } from './cause/try-attempts.ts'
@@ -186,12 +187,15 @@ function explanationsOf(
   chosen: Chosen,
   expectedId?: number,
 ): Explanation[] {
+  // Records that decode after a shifted header leave no room for another cause. Compressed ones show no problem at all.
+  const shifted = tryHypotheses(probe, [wrongBatchField])
+  if (shifted.length > 0) return shifted
   const severe = severeProblems(probe.layout)
   if (severe.length === 0)
     return tryHypotheses(probe, [
       noSize,
       valueVersion,
-      batchCountsItself,
+      provenBatchLengths,
       littleEndianBatches,
       wrongCorrelationId(expectedId),
     ])
@@ -251,6 +255,6 @@ function severityOf(
 ): Diagnosis['severity'] {
   if (foreign) return 'error'
   const worst = worstOf([...layout.problems, ...remarks.filter(({ severity }) => severity !== 'info')])
-  if (explanations.some(({ code }) => code === 'batch-length' || code === 'little-endian-everywhere')) return 'error'
+  if (explanations.some(({ code }) => HIDDEN_BATCH_MISTAKES.has(code))) return 'error'
   return worst === 'incomplete' && explanations.some(({ fix }) => fix !== undefined) ? 'error' : worst
 }

@@ -64,6 +64,17 @@ export type ExplanationCode =
   | 'frame-version'
   | 'value-version' // the version before a value is not that of its content
 
+/** The mistakes that are in all fields of a kind, not in one field. */
+export const WHOLE_FRAME_CODES: ReadonlySet<ExplanationCode> = new Set([
+  'tags-missing-everywhere',
+  'no-plus-one-everywhere',
+  'little-endian-everywhere',
+  'header-little-endian',
+  'classic-body',
+  'flexible-body',
+  'zigzag-forgotten',
+])
+
 /** One change of a fix. */
 export interface FixChange extends Splice {
   /** The parts of the new bytes that are a password or a token. */

@@ -225,6 +225,10 @@ export const DEFAULT_MISTAKE_COST = 8
 /** For a missing size, if the correlation id must then equal the length of the rest by chance. */
 export const CHANCE_SIZE_COST = 24
 export const LITTLE_ENDIAN_BATCH_COST = 6
+/** For a field of a batch header. The records confirm such a mistake, so it costs less than in a message. */
+export const BATCH_FIELD_COSTS = { missing: 6, width: 7 } as const
+/** For a batch header with a value that cannot be, one that others contradict, a checksum of other bytes, and a rare value. */
+export const BATCH_PENALTIES = { impossible: 20, disagreement: 6, crc: 4, unusual: 2 } as const
 /** For trailing bytes. Those other than zero are more likely fields that were shifted. */
 export const SURPLUS_COSTS = { any: 14, nonZeroByte: 4 } as const
 /** If the stated size is right after the fix: then nothing else was wrong. */
@@ -233,6 +237,8 @@ export const SIZE_AGREES_BONUS = 6
 export const TRUNCATION_PENALTY = 9
 /** Two explanations are about as likely if their scores differ by less. */
 export const RIVAL_MARGIN = 8
+/** A neighbour fits about as well as the blamed field if its cost and its implausible values add at most this. */
+export const NEIGHBOUR_MARGIN = 3
 /** A fix that costs more, as the rarest mistakes and many pairs do, is only a possible cause. */
 export const MAX_SURE_COST = 18
 /** A written length or count that is off by at most this much still confirms the right one. */

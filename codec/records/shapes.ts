@@ -14,7 +14,7 @@ export const BATCH = add({
   code: 'none',
   words: 'batch',
 })
-export const BATCH_FIELDS: readonly { readonly shape: number; readonly start: number; readonly end: number }[] = (
+export const BATCH_FIELDS = (
   [
     ['baseOffset', 'int64', 8, 'field'],
     ['batchLength', 'int32', 4, 'measure'],
@@ -36,10 +36,11 @@ export const BATCH_FIELDS: readonly { readonly shape: number; readonly start: nu
     ([name, code, size, role]) => {
       const start = end
       end += size
-      return { shape: number('batch', 'batch', name, code, role), start, end }
+      return { name, shape: number('batch', 'batch', name, code, role), start, end } as const
     }
   )(0),
 )
+export type BatchFieldName = (typeof BATCH_FIELDS)[number]['name']
 
 export const RECORD = add({
   name: 'records',

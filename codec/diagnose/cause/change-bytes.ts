@@ -1,5 +1,5 @@
 /** Applies fixes as replacements of bytes, then corrects the frame's size, and gives the smallest range that changes. */
-import type { Splice } from '../../bytes/byte-arrays.ts'
+import { sameBytes, type Splice } from '../../bytes/byte-arrays.ts'
 import type { Range } from '../../bytes/range.ts'
 import type { Fix } from '../diagnosis.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
@@ -13,13 +13,26 @@ export const int32Bytes = (value: number): Uint8Array =>
 
 export const int16Bytes = (value: number): Uint8Array => Uint8Array.of((value >>> 8) & 0xff, value & 0xff)
 
+/** Big-endian. */
+export function integerBytes(value: bigint, width: number): Uint8Array {
+  const bytes = new Uint8Array(width)
+  for (let at = width - 1, rest = value; at >= 0 && rest !== 0n; at--, rest >>= 8n) bytes[at] = Number(rest & 0xffn)
+  return bytes
+}
+
+/** How many bytes the changes add. */
+export const growthOf = (changes: readonly Splice[]): number =>
+  changes.reduce((sum, { start, end, bytes }) => sum + bytes.length - (end - start), 0)
+
+export const isEffective = (bytes: Uint8Array, change: Splice): boolean =>
+  !sameBytes(bytes.subarray(change.start, change.end), change.bytes)
+
 export const isSizeChange = ({ start, end }: Range): boolean => start === 0 && end === 4
 
 /** Adds a change of the size prefix, if the format has one and it would be wrong after the other changes. */
 export function withSizeChange(bytes: Uint8Array, changes: readonly Splice[], spec: FrameSpec): readonly Splice[] {
   if (!hasSize(spec) || changes.some(({ start }) => start < 4) || bytes.length < 4) return changes
-  const grown = changes.reduce((sum, { start, end, bytes: replacement }) => sum + replacement.length - (end - start), 0)
-  const size = int32Bytes(bytes.length + grown - 4)
+  const size = int32Bytes(bytes.length + growthOf(changes) - 4)
   const same = size.every((byte, i) => byte === bytes[i])
   return same ? changes : [{ start: 0, end: 4, bytes: size }, ...changes]
 }
@@ -38,17 +51,16 @@ export function fixOf(bytes: Uint8Array, fixed: Uint8Array, changes: readonly Sp
 
 /** Combines two rounds of changes into one. `second` applies to the result of `first`, and gives `fixed`. */
 export function composeChanges(first: readonly Splice[], second: readonly Splice[], fixed: Uint8Array): Splice[] {
-  const growthOf = ({ start, end, bytes }: Splice): number => bytes.length - (end - start)
   let shift = 0
   // All ranges are in the intermediate bytes.
   const ranges = first
     .toSorted(byOffset)
     .map((change) => {
       const start = change.start + shift
-      shift += growthOf(change)
-      return { start, end: start + change.bytes.length, before: growthOf(change), after: 0 }
+      shift += growthOf([change])
+      return { start, end: start + change.bytes.length, before: growthOf([change]), after: 0 }
     })
-    .concat(second.map((change) => ({ start: change.start, end: change.end, before: 0, after: growthOf(change) })))
+    .concat(second.map((change) => ({ start: change.start, end: change.end, before: 0, after: growthOf([change]) })))
     .sort(byOffset)
   const changes: Splice[] = []
   let [before, after] = [0, 0]

@@ -15,14 +15,20 @@ import { MAX_NEAR_ERROR, MAX_SURE_COST, RIVAL_MARGIN, TRUNCATION_PENALTY } from 
 export function isWeak(attempt: FixAttempt, cost: number, fixed: Layout): boolean {
   const { evidence, also = [] } = attempt
   if (evidence !== 'fit') return evidence === 'ambiguous'
-  return cost > MAX_SURE_COST || [attempt, ...also].some(guessesLength) || hasImplausibleValue(fixed)
+  return cost > MAX_SURE_COST || [attempt, ...also].some(isGuessed) || hasImplausibleValue(fixed)
 }
+
+type Mistake = Pick<FixAttempt, 'code' | 'facts'>
+
+/** Elements that are all too short show how many bytes they lack, but not which. */
+const isGuessed = (mistake: Mistake): boolean =>
+  mistake.code === 'field-missing' ? Number(mistake.facts?.places) > 1 : guessesLength(mistake)
 
 /** One or two bytes are often text by chance. */
 const MIN_BARE_TEXT_BYTES = 3
 
 /** Whether neither the written number nor the content confirms the length after the fix. No content confirms a length of 0. */
-function guessesLength({ code, facts = {} }: Pick<FixAttempt, 'code' | 'facts'>): boolean {
+function guessesLength({ code, facts = {} }: Mistake): boolean {
   const length = Number(facts.length)
   switch (code) {
     case 'length-off':

@@ -65,13 +65,16 @@ export function consequencesOf(
   return problems.flatMap((problem, i) => (follows(problem) ? [i] : []))
 }
 
-/** Mistakes that do not stop decoding, such as one in a nested value, or in a last batch that only seems truncated. */
-const NON_FATAL_CODES = new Set<Explanation['code']>([
-  'value-version',
+/** In a batch that is compressed, or that only seems truncated, these errors do not stop decoding. */
+export const HIDDEN_BATCH_MISTAKES: ReadonlySet<Explanation['code']> = new Set([
   'batch-length',
   'little-endian-everywhere',
-  'correlation-id',
+  'field-missing',
+  'integer-width',
 ])
+
+/** All mistakes that do not stop decoding. */
+const NON_FATAL_CODES = new Set<Explanation['code']>([...HIDDEN_BATCH_MISTAKES, 'value-version', 'correlation-id'])
 
 /** With a size that no broker accepts, an unknown API shows that no frame begins here. */
 const noFrame = ([size, api]: readonly Problem[]): Problem | undefined =>

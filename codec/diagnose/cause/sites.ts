@@ -78,6 +78,9 @@ export const withoutLead = (path: string): string =>
     ? path
     : path.replace(/\.length$/, '').replace(/(_tags\[\d+\])\.data$/, '$1')
 
+/** `IsrNodes` for `body.Topics[0].Partitions[2].IsrNodes[1]`. */
+export const fieldNameOf = (path: string): string => path.slice(path.lastIndexOf('.') + 1).replace(/\[\d*\]$/, '')
+
 function kindOf(shape: NodeShape): Pick<Site, 'kind' | 'of'> | undefined {
   switch (shape.role) {
     case 'compactCount':

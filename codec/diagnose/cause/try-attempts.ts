@@ -8,17 +8,19 @@ import type { Layout } from '../../layout/layout.ts'
 import { composeChanges, fixOf, withSizeChange } from './change-bytes.ts'
 import type { Cause, Fix, Explanation, ExplanationCode } from '../diagnosis.ts'
 import { isWeak } from './doubts.ts'
+import { withLeadPerElement, type WithMisfit, withNeighbours } from './equal-fits.ts'
 import { decodesCleanly, severeProblems, lacksOnlyItsEnd } from '../severe-problems.ts'
+import { wrongBatchField } from '../hypotheses/batch-fields.ts'
 import { recordNumbers } from '../hypotheses/record-numbers.ts'
 import {
-  batchCountsItself,
+  provenBatchLengths,
   littleEndianBatches,
   wrongBatchLength,
   wrongChecksum,
   wrongRecordCount,
 } from '../hypotheses/records.ts'
 import { sizeCause } from '../hypotheses/size.ts'
-import { hasAbsurdValues, plausibility } from '../score/plausibility.ts'
+import { hasAbsurdValues, implausibility, plausibility } from '../score/plausibility.ts'
 import type { FixAttempt, Hypothesis } from '../hypotheses/probe.ts'
 import { locationOf, Probe } from '../hypotheses/probe.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
@@ -30,8 +32,9 @@ export const costOf = (code: ExplanationCode): number => MISTAKE_COSTS[code] ?? 
 /** Mistakes inside record batches. They are independent of those in the frame around them. */
 export const BATCH_HYPOTHESES: readonly Hypothesis[] = [
   wrongChecksum,
-  batchCountsItself,
+  provenBatchLengths,
   littleEndianBatches,
+  wrongBatchField,
   wrongBatchLength,
   wrongRecordCount,
   // Last, because it can use up a small budget.
@@ -44,17 +47,20 @@ const MAX_EXPLANATIONS = 16
 
 /** The explanations that fit, best first. */
 export function tryHypotheses(probe: Probe, hypotheses: readonly Hypothesis[], isFollowUp = false): Explanation[] {
-  const found = new Map<string, Tried>()
+  const tried: Tried[] = []
   for (const hypothesis of hypotheses)
     for (const attempt of hypothesis(probe)) {
       if (!probe.meter.mayTry) break
       const explanation = tryAttempt(probe, attempt, isFollowUp)
-      if (!explanation) continue
-      const key = keyOf(explanation)
-      const known = found.get(key)
-      if (!known || explanation.score > known.score) found.set(key, explanation)
+      if (explanation) tried.push(explanation)
     }
-  return ranked(Array.from(found.values(), ({ fixed: _, ...explanation }) => explanation))
+  const found = new Map<string, Tried>()
+  for (const explanation of withNeighbours(withLeadPerElement(tried))) {
+    const key = keyOf(explanation)
+    const known = found.get(key)
+    if (!known || explanation.score > known.score) found.set(key, explanation)
+  }
+  return ranked(Array.from(found.values(), ({ fixed: _, misfit: __, ...explanation }) => explanation))
 }
 
 /** An older version reads a UUID in text as the topic's name, and text scores higher than an id. But few topics have such a name. */
@@ -92,7 +98,7 @@ function keyOf({ fixed, side, apiKey, version, headerVersion, format }: Tried): 
 }
 
 /** An explanation with the corrected bytes, which distinguish it from others. */
-type Tried = Explanation & { readonly fixed?: Uint8Array }
+type Tried = WithMisfit & { readonly fixed?: Uint8Array }
 
 /** These say only that the bytes fit something else, which means nothing if the values are absurd. */
 const OTHER_READINGS = new Set<ExplanationCode>(['other-version', 'other-side'])
@@ -112,6 +118,7 @@ function tryAttempt(probe: Probe, attempt: FixAttempt, isFollowUp: boolean): Tri
   if (isAbsurd && OTHER_READINGS.has(code)) return undefined
   const api = spec.apiKey === undefined ? undefined : getApi(spec.apiKey)
   const headerVersion = hasHeader(spec) ? (asIs ? (spec.headerVersion ?? usual) : usual) : undefined
+  const totalCost = cost + (repaired?.cost ?? 0)
   return {
     ...spec,
     // A request header gives the version where the caller chose only the API.
@@ -127,7 +134,8 @@ function tryAttempt(probe: Probe, attempt: FixAttempt, isFollowUp: boolean): Tri
     ...(isWeak(attempt, cost, shown) && { doubt: 'weak' }),
     ...(isAbsurd && { doubt: 'values' }),
     facts: attempt.facts ?? {},
-    score: plausibility(shown, !decodesCleanly(shown)) - cost - (repaired?.cost ?? 0),
+    score: plausibility(shown, !decodesCleanly(shown)) - totalCost - (attempt.defaultsScore ?? 0),
+    misfit: totalCost + implausibility(shown),
   }
 }
 

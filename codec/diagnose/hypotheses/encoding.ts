@@ -17,6 +17,7 @@ import type { Correction } from '../repair/walk.ts'
 import { parseWrittenUuid } from '../repair/written-uuid.ts'
 import { resolvedSpec } from './header.ts'
 import { severeProblems } from '../severe-problems.ts'
+import { integerBytes } from '../cause/change-bytes.ts'
 import { withoutLead } from '../cause/sites.ts'
 import { MAX_COMMON_COST, MAX_UNSIZED_COST } from '../weights.ts'
 
@@ -85,7 +86,8 @@ export function* wrongEncoding(probe: Probe): Iterable<FixAttempt> {
     const changes = corrections.map((one) => toSplice(bytes, one))
     const isShownByBatches = first!.code === 'records-length' && also.length === 0
     const evidence = isShownByBatches ? undefined : 'fit'
-    yield { ...first!, also, spec, evidence, cost: walk.cost, changes, isRare: walk.cost > MAX_COMMON_COST }
+    const { cost, defaultsScore } = walk
+    yield { ...first!, also, spec, evidence, cost, defaultsScore, changes, isRare: cost > MAX_COMMON_COST }
   }
 }
 
@@ -103,9 +105,7 @@ function toSplice(bytes: Uint8Array, { slot, start, end, value, written, mistake
     return { start, end, bytes: parseWrittenUuid(bytes.subarray(start, end))?.uuid ?? new Uint8Array(width) }
   // `value` is not exact beyond 53 bits.
   if (width === 8 && written.width === 8) return { start, end, bytes: bytes.slice(start, end).reverse() }
-  const int64 = new Uint8Array(8)
-  new DataView(int64.buffer).setBigInt64(0, BigInt(value))
-  return { start, end, bytes: int64.slice(8 - width) }
+  return { start, end, bytes: integerBytes(BigInt(value), width) }
 }
 
 const WRONG_VALUES = new Set<Cause['code']>(['length-off', 'length-in-characters', 'count-off'])

@@ -26,6 +26,8 @@ export interface FixAttempt {
   readonly also?: readonly Cause[]
   /** How unlikely its mistakes are, if `code` alone does not say it. */
   readonly cost?: number
+  /** The points of values that the fix inserts, which are no evidence for it. */
+  readonly defaultsScore?: number
   /** Rare mistakes and pairs repair nearly any bytes, so the values after their fix must make sense too. */
   readonly isRare?: boolean
   /**

@@ -10,6 +10,7 @@ import { writtenAt } from '../../bytes/written-length.ts'
 /** The numbers in a record, by the names of their rows. */
 export type RecordNumber =
   | 'length'
+  | 'attributes'
   | 'timestampDelta'
   | 'offsetDelta'
   | 'keyLength'
@@ -81,7 +82,7 @@ export function readRecordsInDialect(
   part: RecordsPart,
   validPrefix: readonly ReadRecord[],
   dialect: Dialect,
-  meter: Meter,
+  meter?: Meter,
 ): DialectRecords | undefined {
   const { start, end, count, lastOffset, maxTimestampDelta } = part
   if (count <= 0 || count > end - start) return undefined
@@ -100,7 +101,7 @@ export function readRecordsInDialect(
     found.push(best)
     pos = best.end
   }
-  meter.spend(steps)
+  meter?.spend(steps)
   const misencoded = found.flatMap((one) => one.misencoded)
   if (found.length < count || pos !== end || misencoded.length === 0) return undefined
   const records = found.map(({ record }) => record)
@@ -157,6 +158,17 @@ class DialectReader {
     return value
   }
 
+  #isAbsent(name: RecordNumber): boolean {
+    return this.dialect?.form === 'absent' && this.dialect.numbers.includes(name)
+  }
+
+  /** The usual value, if the number is not written. */
+  #insert(name: RecordNumber, value: number): number | undefined {
+    if (!this.#isAbsent(name)) return undefined
+    this.#note(name, { value: 0, end: this.pos }, this.pos, value)
+    return value
+  }
+
   #note(name: RecordNumber, written: WrittenNumber, offset: number, right: number): void {
     const path = `records[${this.index}].${name.replace('headers', `headers[${this.#header}]`)}`
     this.#misencoded.push({ ...written, name, path, offset, right })
@@ -176,14 +188,15 @@ class DialectReader {
     if (length < 0 || length > this.end - this.pos) throw DOES_NOT_FIT
     this.pos += length
     const content = this.bytes.subarray(this.pos - length, this.pos)
-    if (length === 0 || content.subarray(0, MAX_SCANNED_BYTES).some((byte) => byte < 0x20)) this.#doubts++
+    const hasControlByte = content.at(-1) === 0 || content.subarray(0, MAX_SCANNED_BYTES).some((byte) => byte < 0x20)
+    if (length === 0 || hasControlByte) this.#doubts++
     return content
   }
 
   /** All headers; without their count, those up to the end of the record. */
   #headers(end: number): readonly RecordHeader[] {
     const { pos } = this
-    const isCounted = this.dialect?.form !== 'absent'
+    const isCounted = !this.#isAbsent('headerCount')
     const count = isCounted ? this.#number('headerCount') : Infinity
     if (count < 0 || (isCounted && count > this.end - this.pos)) throw DOES_NOT_FIT
     const headers: RecordHeader[] = []
@@ -203,9 +216,9 @@ class DialectReader {
     const offset = this.pos
     const length = this.#number('length')
     const start = this.pos
-    const attributes = (this.bytes[this.pos++]! << 24) >> 24
-    const timestampDelta = this.#number('timestampDelta')
-    const offsetDelta = this.#number('offsetDelta')
+    const attributes = this.#insert('attributes', 0) ?? (this.bytes[this.pos++]! << 24) >> 24
+    const timestampDelta = this.#insert('timestampDelta', 0) ?? this.#number('timestampDelta')
+    const offsetDelta = this.#insert('offsetDelta', after + 1) ?? this.#number('offsetDelta')
     const key = this.#content('keyLength')
     const value = this.#content('valueLength')
     if (!Number.isSafeInteger(timestampDelta) || offsetDelta <= after || offsetDelta > 0x7fffffff) throw DOES_NOT_FIT

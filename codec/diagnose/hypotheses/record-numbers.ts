@@ -1,22 +1,29 @@
 /** Hypothesis: numbers in records were written in another form than a signed varint: all of them, or some. */
-import { int32At } from '../../bytes/numbers.ts'
-import type { Splice } from '../../bytes/byte-arrays.ts'
+import { int32At, int64At } from '../../bytes/numbers.ts'
 import { concat } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import { uvarintBytes, zigzag32 } from '../../bytes/varint.ts'
+import { BATCH_OFFSETS } from '../../records/batch-header.ts'
 import { encodeRecord } from '../../records/encode.ts'
+import { decodeRecordSet } from '../../records/record-set.ts'
 import type { RecordValue } from '../../records/value.ts'
-import { BATCH_HEADER, CRC_START, LOG_OVERHEAD } from '../../records/value.ts'
+import { BATCH_HEADER, LOG_OVERHEAD } from '../../records/value.ts'
 import { int32Bytes } from '../cause/change-bytes.ts'
-import { severeProblems } from '../severe-problems.ts'
+import { decodesCleanly, severeProblems } from '../severe-problems.ts'
 import type { FixAttempt, Probe } from './probe.ts'
-import type { Site } from '../cause/sites.ts'
-import { sitesOf } from '../cause/sites.ts'
-import { LENGTH_FORMS, describeLengthForm, writtenAt } from '../../bytes/written-length.ts'
+import { LENGTH_FORMS, describeLengthForm } from '../../bytes/written-length.ts'
 import { resolvedSpec } from './header.ts'
 import type { Dialect, MisencodedNumber, DialectRecords, RecordNumber, RecordsPart } from './record-dialects.ts'
 import { readRecordsInDialect, readValidPrefix } from './record-dialects.ts'
-import { RECORD_COUNT_OFFSET, LAST_DELTA_OFFSET, statedLength, withCrc, withLength } from './records.ts'
+import {
+  type BatchFix,
+  type BatchSite,
+  codecIdAt,
+  findBatches,
+  fixEveryBatch,
+  isWholeBatch,
+  withCrc,
+} from './every-batch.ts'
 
 const DELTAS: readonly RecordNumber[] = ['offsetDelta', 'timestampDelta']
 const CONTENT: readonly RecordNumber[] = ['keyLength', 'valueLength']
@@ -39,7 +46,11 @@ const NUMBER_SETS: readonly (readonly RecordNumber[])[] = [
   [...DELTAS, ...CONTENT, 'headerCount', ...IN_HEADERS],
 ]
 
+/** These are often 0, and so easily forgotten. */
+const OMITTED: readonly RecordNumber[] = ['attributes', 'timestampDelta', 'offsetDelta', 'headerCount']
+
 const DIALECTS: readonly Dialect[] = [
+  ...OMITTED.map((name): Dialect => ({ numbers: [name], form: 'absent', plus: 0 })),
   ...NUMBER_SETS.flatMap((numbers) => {
     const hasDelta = numbers.some((name) => DELTAS.includes(name))
     return [
@@ -47,71 +58,74 @@ const DIALECTS: readonly Dialect[] = [
       ...(hasDelta ? [] : LENGTH_FORMS).map((form) => ({ numbers, form, plus: 1 })),
     ].filter(({ form, plus }) => form !== 'varint' || plus === 1)
   }),
-  { numbers: ['headerCount'], form: 'absent', plus: 0 },
   { numbers: ['length'], form: 'any', plus: 0 },
 ]
 
-interface Batch extends RecordsPart {
-  readonly path: string
-  /** The offset of the batch; `start` is that of its records. */
-  readonly from: number
-}
+/** The dialect is chosen on so many batches, and then verified on all. */
+const MAX_SAMPLED_BATCHES = 4
+const MAX_VERIFIED_DIALECTS = 3
 
 /** Assumes that all unreadable batches have the same mistake. */
 export function* recordNumbers(probe: Probe): Iterable<FixAttempt> {
-  const batches = brokenBatches(probe)
-  const [first] = batches
-  const best = first && bestDialect(probe, batches)
-  if (!best) return
-  const changes = batches.map(({ from, end }, i) => ({
-    start: from,
-    end,
-    bytes: rewritten(probe.bytes.subarray(from, end), best.found[i]!.records),
-  }))
-  yield {
-    spec: resolvedSpec(probe),
-    changes: [...grownSets(probe, changes), ...changes],
-    ...describeMistake(first.path, best.dialect, best.found[0]!.misencoded),
+  const { bytes, layout } = probe
+  if (!severeProblems(layout).some(({ path }) => path.includes('batch['))) return
+  const samples = findBatches(layout, (site) => hasBrokenRecords(bytes, site), MAX_SAMPLED_BATCHES)
+  if (samples.length === 0) return
+  for (const dialect of bestDialects(
+    probe,
+    samples.map((site) => partOf(bytes, site)),
+  )) {
+    const { fixes, changes } = fixEveryBatch(layout, (site) => translate(bytes, site, dialect))
+    const misencoded = fixes.flatMap((fix) => fix.misencoded)
+    const { code, at, facts } = describeMistake(fixes[0]!.site.path(), dialect, misencoded)
+    yield { code, at, spec: resolvedSpec(probe), changes, facts: { ...facts, places: misencoded.length } }
   }
 }
 
-/** The dialect that fits all batches and leaves the fewest doubts. */
-function bestDialect(
-  { bytes, meter }: Probe,
-  batches: readonly Batch[],
-): { readonly dialect: Dialect; readonly found: readonly DialectRecords[] } | undefined {
-  const validPrefixes = batches.map((batch) => readValidPrefix(bytes, batch))
-  let best: { dialect: Dialect; found: DialectRecords[]; doubts: number } | undefined
+/** The dialects that fit all batches and leave the fewest doubts. Of those that read the same numbers, the first counts. */
+function bestDialects({ bytes, meter }: Probe, parts: readonly RecordsPart[]): Dialect[] {
+  const validPrefixes = parts.map((part) => readValidPrefix(bytes, part))
+  const best = new Map<string, Dialect>()
+  let fewest = Infinity
   for (const dialect of DIALECTS) {
-    if (best?.doubts === 0 || !meter.mayTry) break
+    // Even without a doubt, the next omitted number may fit as well.
+    if ((fewest === 0 && dialect.form !== 'absent') || !meter.mayTry) break
     const found: DialectRecords[] = []
-    for (const [i, batch] of batches.entries()) {
-      const read = readRecordsInDialect(bytes, batch, validPrefixes[i]!, dialect, meter)
+    for (const [i, part] of parts.entries()) {
+      const read = readRecordsInDialect(bytes, part, validPrefixes[i]!, dialect, meter)
       if (!read) break
       found.push(read)
     }
     const doubts = found.reduce((sum, one) => sum + one.doubts, 0)
-    if (found.length === batches.length && (!best || doubts < best.doubts)) best = { dialect, found, doubts }
+    if (found.length < parts.length || doubts > fewest) continue
+    if (doubts < fewest) best.clear()
+    fewest = doubts
+    const key = found[0]!.misencoded.map(({ name, right }) => [name, right]).join()
+    if (!best.has(key)) best.set(key, dialect)
   }
-  return best
+  return [...best.values()].slice(0, MAX_VERIFIED_DIALECTS)
 }
 
-/** The uncompressed batches with problems in them. */
-function brokenBatches({ layout, bytes }: Probe): readonly Batch[] {
-  const paths = severeProblems(layout).flatMap(({ path }) => /^.*batch\[\d+\]/.exec(path)?.[0] ?? [])
-  return [...new Set(paths)].flatMap((path) => {
-    const row = layout.row(path)
-    const [from, end] = [layout.start(row), layout.end(row)]
-    if (row < 0 || end - from < BATCH_HEADER || (bytes[from + CRC_START + 1]! & 7) !== 0) return []
-    const [baseTimestamp, maxTimestamp] = [27, 35].map((at) => writtenAt(bytes, from + at, 'int64')?.value ?? 0)
-    const header = {
-      count: int32At(bytes, from + RECORD_COUNT_OFFSET),
-      lastOffset: int32At(bytes, from + LAST_DELTA_OFFSET),
-    }
-    return [
-      { path, from, start: from + BATCH_HEADER, end, ...header, maxTimestampDelta: maxTimestamp! - baseTimestamp! },
-    ]
-  })
+const hasBrokenRecords = (bytes: Uint8Array, site: BatchSite): boolean =>
+  isWholeBatch(bytes, site) &&
+  codecIdAt(bytes, site.start) === 0 &&
+  !decodesCleanly(decodeRecordSet(bytes.subarray(site.start, site.end)))
+
+const partOf = (bytes: Uint8Array, { start, end }: BatchSite): RecordsPart => ({
+  start: start + BATCH_HEADER,
+  end,
+  count: int32At(bytes, start + BATCH_OFFSETS.recordCount),
+  lastOffset: int32At(bytes, start + BATCH_OFFSETS.lastOffsetDelta),
+  maxTimestampDelta:
+    int64At(bytes, start + BATCH_OFFSETS.maxTimestamp) - int64At(bytes, start + BATCH_OFFSETS.baseTimestamp),
+})
+
+function translate(bytes: Uint8Array, site: BatchSite, dialect: Dialect): (BatchFix & DialectRecords) | undefined {
+  if (!hasBrokenRecords(bytes, site)) return undefined
+  const { start, end } = site
+  const part = partOf(bytes, site)
+  const read = readRecordsInDialect(bytes, part, readValidPrefix(bytes, part), dialect)
+  return read && { ...read, end, changes: [{ start, end, bytes: rewritten(bytes.subarray(start, end), read.records) }] }
 }
 
 /** The batch with these records, and with its length and checksum. */
@@ -119,19 +133,6 @@ function rewritten(batch: Uint8Array, records: readonly RecordValue[]): Uint8Arr
   const bytes = concat([batch.subarray(0, BATCH_HEADER), ...records.map((record) => encodeRecord(record))])
   bytes.set(int32Bytes(bytes.length - LOG_OVERHEAD), 8)
   return withCrc(bytes)
-}
-
-/** Corrects the lengths of the record sets whose batches changed in size. */
-function grownSets({ layout, bytes }: Probe, batches: readonly Splice[]): readonly Splice[] {
-  const sets = sitesOf(layout).filter(({ of }) => of === 'records')
-  const grown = new Map<Site, number>()
-  for (const { start, end, bytes: replacement } of batches) {
-    const lead = sets.findLast((site) => site.end <= start)
-    if (lead) grown.set(lead, (grown.get(lead) ?? 0) + replacement.length - (end - start))
-  }
-  return [...grown]
-    .filter(([, more]) => more !== 0)
-    .map(([lead, more]) => withLength(lead, statedLength(bytes, lead) + more))
 }
 
 /** Describes the mistake by the first number that has it. */
@@ -145,7 +146,8 @@ function describeMistake(
   const at = { offset: first.offset, end: first.end, path: `${batch}.${first.path}` }
   const hex = hexEncode(uvarintBytes(zigzag32(right)), ' ')
   if (form === 'any') return { code: 'record-length-off', at, facts: { found: value, right, hex } }
-  if (form === 'absent') return { code: 'header-count-missing', at, facts: { hex } }
+  if (form === 'absent' && first.name === 'headerCount') return { code: 'header-count-missing', at, facts: { hex } }
+  if (form === 'absent') return { code: 'field-missing', at, facts: { of: 'record', hex } }
   if (form === 'uvarint' && numbers === ALL_NUMBERS)
     return { code: 'zigzag-forgotten', at, facts: { found: value, right: value * 2 } }
   const written = form === 'uvarint' ? 'an unsigned varint' : describeLengthForm(form, first)

@@ -1,50 +1,48 @@
 /** Hypothesis: lengths, counts or checksums of record batches are wrong. */
-import { int32At } from '../../bytes/numbers.ts'
-import { spliced } from '../../bytes/byte-arrays.ts'
-import { uvarintAt, uvarintBytes } from '../../bytes/varint.ts'
 import type { Splice } from '../../bytes/byte-arrays.ts'
+import { crc32 } from '../../bytes/crc32.ts'
 import { crc32c } from '../../bytes/crc32c.ts'
+import { int32At } from '../../bytes/numbers.ts'
+import { writtenAt } from '../../bytes/written-length.ts'
 import type { Layout } from '../../layout/layout.ts'
 import type { Problem } from '../../layout/problem.ts'
-import { writtenAt } from '../../bytes/written-length.ts'
+import { BATCH_OFFSETS, MESSAGE_OFFSETS } from '../../records/batch-header.ts'
 import { BATCH_FIELDS } from '../../records/shapes.ts'
 import { BATCH_HEADER, CRC_START, LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
-import { int32Bytes } from '../cause/change-bytes.ts'
-import { severeProblems, isStructural } from '../severe-problems.ts'
-import type { FixAttempt, Probe } from './probe.ts'
-import type { Site } from '../cause/sites.ts'
+import { int32Bytes, isEffective } from '../cause/change-bytes.ts'
 import { isEntryLengthProblem } from '../cause/strict-break.ts'
-import { resolvedSpec } from './header.ts'
+import { severeProblems, isStructural } from '../severe-problems.ts'
 import { LITTLE_ENDIAN_BATCH_COST } from '../weights.ts'
+import {
+  type BatchFix,
+  type BatchSite,
+  codecIdAt,
+  fixEveryBatch,
+  isWholeBatch,
+  skipRecords,
+  withCrc,
+} from './every-batch.ts'
+import { resolvedSpec } from './header.ts'
+import type { FixAttempt, Probe } from './probe.ts'
 
-/** The offsets of lastOffsetDelta and recordCount in a batch. */
-export const LAST_DELTA_OFFSET = 23
-export const RECORD_COUNT_OFFSET = BATCH_HEADER - 4
+const writeInt32 = (start: number, value: number): Splice => ({ start, end: start + 4, bytes: int32Bytes(value) })
 
-/** The length before a record set. */
-export const statedLength = (bytes: Uint8Array, { kind, offset }: Site): number =>
-  kind === 'int32' ? int32At(bytes, offset) : uvarintAt(bytes, offset) - 1
-
-/** Writes another length before a record set. */
-export const withLength = ({ kind, offset, end }: Site, length: number): Splice => ({
-  start: offset,
-  end,
-  bytes: kind === 'int32' ? int32Bytes(length) : uvarintBytes(length + 1),
-})
+/** Where the first batch with a problem begins. Those before it are sound. */
+const startOfProblems = (probe: Probe): number =>
+  Math.min(...probe.layout.problems.map((problem) => batchOfProblem(probe, problem)).filter((start) => start >= 0))
 
 /** The headers of the batches are little-endian. Records have only varints, which have no byte order. */
 export function* littleEndianBatches(probe: Probe): Iterable<FixAttempt> {
   const { bytes, layout } = probe
-  const changes: Splice[] = []
-  for (const first of new Set(layout.problems.map((problem) => batchOfProblem(probe, problem))))
-    for (let start = first; start >= 0 && bytes[start + MAGIC_OFFSET] === 2;) {
-      const end = start + LOG_OVERHEAD + writtenAt(bytes, start + 8, 'int32le')!.value
-      if (end < start + BATCH_HEADER || end > bytes.length || start < (changes.at(-1)?.end ?? 0)) break
-      const batch = bytes.slice(start, end)
-      for (const field of BATCH_FIELDS) batch.subarray(field.start, field.end).reverse()
-      changes.push({ start, end: start + BATCH_HEADER, bytes: withCrc(batch).subarray(0, BATCH_HEADER) })
-      start = end
-    }
+  if (layout.problems.length === 0) return
+  const { changes } = fixEveryBatch(layout, (site) => {
+    const { start } = site
+    const end = start + LOG_OVERHEAD + writtenAt(bytes, start + BATCH_OFFSETS.length, 'int32le')!.value
+    if (isWholeBatch(bytes, site) || !isWholeBatch(bytes, { ...site, end })) return undefined
+    const batch = bytes.slice(start, end)
+    for (const field of BATCH_FIELDS) batch.subarray(field.start, field.end).reverse()
+    return { end, changes: [{ start, end: start + BATCH_HEADER, bytes: withCrc(batch).subarray(0, BATCH_HEADER) }] }
+  })
   if (!changes[0]) return
   const { start: offset, end } = changes[0]
   yield {
@@ -56,6 +54,9 @@ export function* littleEndianBatches(probe: Probe): Iterable<FixAttempt> {
   }
 }
 
+/** An attempt and its search for a second mistake correct at most so many of the lengths that nothing proves. */
+const MAX_GUESSED_LENGTHS = 2
+
 /** A batch's length is wrong: the batch really ends with its record set, or its length includes the 12-byte prefix. */
 export function* wrongBatchLength(probe: Probe): Iterable<FixAttempt> {
   const { layout, bytes } = probe
@@ -64,7 +65,7 @@ export function* wrongBatchLength(probe: Probe): Iterable<FixAttempt> {
   for (const problem of severeProblems(layout)) {
     const start = batchOfProblem(probe, problem)
     if (start < 0 || tried.has(start)) continue
-    tried.add(start)
+    if (tried.add(start).size > MAX_GUESSED_LENGTHS) return
     const stated = int32At(bytes, start + 8)
     if (crcConfirmsLength(bytes, start, stated)) continue
     const set = layout.row(problem.path.replace(/\.?(batch|message)\[\d+\].*$/, ''))
@@ -77,16 +78,29 @@ export function* wrongBatchLength(probe: Probe): Iterable<FixAttempt> {
 }
 
 /**
- * A last batch may be truncated, as in a Fetch response. It only seems so if its length includes the 12-byte prefix;
- * then the checksum of the bytes present is valid.
+ * The checksums prove other lengths than the batches state. A last batch may be truncated, as in a Fetch response, but
+ * with such a checksum it only seems so.
  */
-export function* batchCountsItself(probe: Probe): Iterable<FixAttempt> {
+export function* provenBatchLengths(probe: Probe): Iterable<FixAttempt> {
   const { bytes, layout } = probe
-  for (const { code, start } of layout.problems) {
-    const stated = int32At(bytes, start + 8)
-    const right = stated - LOG_OVERHEAD
-    if (code === 'partial-batch' && crcConfirmsLength(bytes, start, right)) yield lengthOf(probe, start, stated, right)
-  }
+  const from = startOfProblems(probe)
+  if (from === Infinity) return
+  const { fixes, changes } = fixEveryBatch(layout, (site) => (site.start < from ? undefined : proveLength(bytes, site)))
+  if (!fixes[0]) return
+  const { site, end } = fixes[0]
+  const first = lengthOf(probe, site.start, site.end - site.start - LOG_OVERHEAD, end - site.start - LOG_OVERHEAD)
+  yield { ...first, changes, facts: { ...first.facts, places: fixes.length } }
+}
+
+/** The length as it is, without its own bytes, without the whole prefix, and with the end of the counted records. */
+function proveLength(bytes: Uint8Array, { start, end: stated, limit }: BatchSite): BatchFix | undefined {
+  const count = int32At(bytes, start + BATCH_OFFSETS.recordCount)
+  const afterRecords = skipRecords(bytes, start + BATCH_HEADER, limit, count).end
+  const end = [stated, stated - 4, stated - LOG_OVERHEAD, afterRecords].find(
+    (one) => one <= limit && crcConfirmsLength(bytes, start, one - start - LOG_OVERHEAD),
+  )
+  if (end === undefined || end === stated) return undefined
+  return { end, changes: [writeInt32(start + BATCH_OFFSETS.length, end - start - LOG_OVERHEAD)] }
 }
 
 /** Whether the batch at `start` has a valid checksum if it has this length. */
@@ -100,7 +114,7 @@ function crcConfirmsLength(bytes: Uint8Array, start: number, length: number): bo
 const lengthOf = (probe: Probe, start: number, stated: number, right: number): FixAttempt => ({
   code: 'batch-length',
   spec: resolvedSpec(probe),
-  changes: [{ start: start + 8, end: start + LOG_OVERHEAD, bytes: int32Bytes(right) }],
+  changes: [writeInt32(start + BATCH_OFFSETS.length, right)],
   at: { offset: start + 8, end: start + LOG_OVERHEAD, path: () => pathAt(probe, start + 8) },
   facts: { stated, right },
 })
@@ -118,77 +132,70 @@ function batchOfProblem({ layout, bytes }: Probe, problem: Problem): number {
   return row < 0 ? -1 : layout.start(row)
 }
 
-/** The batch holds another number of records than its count says. */
+/** Batches hold another number of records than their counts say. */
 export function* wrongRecordCount(probe: Probe): Iterable<FixAttempt> {
   const { layout, bytes } = probe
-  for (const { code, path, expected, actual } of severeProblems(layout)) {
-    if (code !== 'record-count') continue
-    const start = layout.start(layout.row(path))
-    const end = layout.end(layout.row(path))
-    const stated = int32At(bytes, start + RECORD_COUNT_OFFSET)
-    const present = typeof actual === 'number' ? actual : countOf(probe, path, start, end)
-    if (present < 0) continue
-    const lastDelta = int32At(bytes, start + LAST_DELTA_OFFSET)
-    const follows = lastDelta === stated - 1
-    const batch = spliced(bytes.subarray(start, end), [
-      { start: RECORD_COUNT_OFFSET, end: RECORD_COUNT_OFFSET + 4, bytes: int32Bytes(present) },
-      ...(follows && present > 0
-        ? [{ start: LAST_DELTA_OFFSET, end: LAST_DELTA_OFFSET + 4, bytes: int32Bytes(present - 1) }]
-        : []),
-    ])
-    yield {
-      code: 'record-count',
-      spec: resolvedSpec(probe),
-      changes: [...changedInHeader(bytes, start, withCrc(batch))],
-      at: { offset: start + RECORD_COUNT_OFFSET, end: start + RECORD_COUNT_OFFSET + 4, path: `${path}.recordCount` },
-      facts: { stated: Number(expected), present, lastDelta, lastOffsetDeltaToo: follows ? 'yes' : 'no' },
-    }
+  if (!layout.problems.some(({ code }) => code === 'record-count')) return
+  const { fixes, changes } = fixEveryBatch(layout, (site) => recount(bytes, site))
+  if (!fixes[0]) return
+  const { site, facts } = fixes[0]
+  const offset = site.start + BATCH_OFFSETS.recordCount
+  yield {
+    code: 'record-count',
+    spec: resolvedSpec(probe),
+    changes,
+    at: { offset, end: offset + 4, path: `${site.path()}.recordCount` },
+    facts: { ...facts, places: fixes.length },
   }
 }
 
-/** How many records there are, found by reading with a count that is too high. */
-function countOf(probe: Probe, path: string, start: number, end: number): number {
-  const more = {
-    start: start + RECORD_COUNT_OFFSET,
-    end: start + RECORD_COUNT_OFFSET + 4,
-    bytes: int32Bytes(end - start),
-  }
-  const layout = probe.read(spliced(probe.bytes, [more]), probe.spec)
-  const found = layout.problems.find((problem) => problem.code === 'record-count' && problem.path === path)
-  return typeof found?.actual === 'number' ? found.actual : -1
+function recount(bytes: Uint8Array, site: BatchSite): (BatchFix & Pick<FixAttempt, 'facts'>) | undefined {
+  const { start, end } = site
+  if (!isWholeBatch(bytes, site) || codecIdAt(bytes, start) !== 0) return undefined
+  const { crc, lastOffsetDelta, recordCount } = BATCH_OFFSETS
+  const [stated, lastDelta] = [int32At(bytes, start + recordCount), int32At(bytes, start + lastOffsetDelta)]
+  const { count: present, end: afterRecords } = skipRecords(bytes, start + BATCH_HEADER, end)
+  if (present === stated || afterRecords !== end) return undefined
+  const follows = lastDelta === stated - 1
+  const batch = bytes.slice(start, end)
+  batch.set(int32Bytes(present), recordCount)
+  if (follows && present > 0) batch.set(int32Bytes(present - 1), lastOffsetDelta)
+  withCrc(batch)
+  const changes = [crc, lastOffsetDelta, recordCount]
+    .map((at) => writeInt32(start + at, int32At(batch, at)))
+    .filter((change) => isEffective(bytes, change))
+  return { end, changes, facts: { stated, present, lastDelta, lastOffsetDeltaToo: follows ? 'yes' : 'no' } }
 }
 
-/** The batch with a newly computed checksum. */
-export function withCrc(batch: Uint8Array): Uint8Array {
-  batch.set(int32Bytes(crc32c(batch, CRC_START, batch.length)), CRC_START - 4)
-  return batch
-}
-
-/** The int32 fields of a batch header that differ, field by field. */
-function* changedInHeader(bytes: Uint8Array, start: number, batch: Uint8Array): Iterable<Splice> {
-  for (const at of [CRC_START - 4, LAST_DELTA_OFFSET, RECORD_COUNT_OFFSET]) {
-    const replacement = batch.slice(at, at + 4)
-    if (replacement.some((byte, i) => byte !== bytes[start + at + i]))
-      yield { start: start + at, end: start + at + 4, bytes: replacement }
-  }
+function fixChecksum(bytes: Uint8Array, { start, end, limit }: BatchSite): BatchFix | undefined {
+  if (end > limit || end < start + CRC_START) return undefined
+  const change =
+    bytes[start + MAGIC_OFFSET] === 2
+      ? writeInt32(start + BATCH_OFFSETS.crc, crc32c(bytes, start + CRC_START, end))
+      : writeInt32(start + MESSAGE_OFFSETS.crc, crc32(bytes, start + MAGIC_OFFSET, end))
+  return isEffective(bytes, change) ? { end, changes: [change] } : undefined
 }
 
 /** The right checksums for all that are wrong. */
 export const checksumChanges = (layout: Layout): readonly Splice[] =>
-  severeProblems(layout)
-    .filter((problem) => !isStructural(problem))
-    .map(({ start, end, expected }) => ({ start, end, bytes: int32Bytes(Number(expected)) }))
+  fixEveryBatch(layout, (site) => fixChecksum(layout.bytes, site)).changes
 
 /** Only the checksums are wrong. */
 export function* wrongChecksum(probe: Probe): Iterable<FixAttempt> {
   const severe = severeProblems(probe.layout)
   const [first] = severe
   if (!first || severe.some(isStructural)) return
+  const changes = checksumChanges(probe.layout)
   yield {
     code: 'crc',
     spec: resolvedSpec(probe),
-    changes: checksumChanges(probe.layout),
+    changes,
     at: { offset: first.start, end: first.end, path: first.path },
-    facts: { computed: first.expected, stored: first.actual, cause: first.cause ?? 'changed-after' },
+    facts: {
+      computed: first.expected,
+      stored: first.actual,
+      cause: first.cause ?? 'changed-after',
+      places: changes.length,
+    },
   }
 }

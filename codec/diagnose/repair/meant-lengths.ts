@@ -31,6 +31,14 @@ function mayBeginWithText(slot: GrammarSlot | undefined): boolean {
   return slot.kind === 'uuid' || (isLength(slot) && slot.encoding.width === 'uvarint')
 }
 
+/** Among many values, a null or empty one need not show the mistake. */
+export const unlessEmpty =
+  (intended: Intended): Intended =>
+  (written, slot, bytes, start) => {
+    const meant = intended(written, slot, bytes, start)
+    return Number.isNaN(meant) && written <= 0 ? written : meant
+  }
+
 export const withoutTerminator: Intended = (written) => (written > 0 ? written - 1 : written)
 
 /** All the text that follows, however far that is from the written length. */
@@ -46,6 +54,8 @@ export function lengthsOfBareText(slot: GrammarSlot, bytes: Uint8Array, start: n
   if (isFirstByteItsLength(longest)) return []
   return Array.from({ length: count }, (_, i) => longest - i).filter((length) => !isFirstByteItsLength(length))
 }
+
+export const longestBareText: Intended = (_, slot, bytes, start) => lengthsOfBareText(slot, bytes, start)[0] ?? NaN
 
 /** Whether an array seems to have its int32 count after all: one field too early, or in its place and about right. */
 export function seemsCounted(count: number, slot: GrammarSlot, bytes: Uint8Array, start: number): boolean {

@@ -1,7 +1,8 @@
 /**
  * The mistakes of encoders, as data: in which slots each can occur, and how it changes their encoding. A slot is one
  * number of a frame, such as a value, a length or a count (`grammar.ts`). `search.ts` looks for the mistakes under which
- * a broken frame decodes. A new one goes in `SYSTEMATIC` or `LOCAL`, and its cost in `weights.ts`.
+ * a broken frame decodes. A new one goes in `SYSTEMATIC` or `LOCAL`, and its cost in `weights.ts`. Each local one is
+ * also tried in every element of an array.
  */
 import type { ExplanationCode } from '../diagnosis.ts'
 import { LOCAL_COSTS, SYSTEMATIC_COSTS } from '../weights.ts'
@@ -10,8 +11,10 @@ import {
   bytesOfCharacters,
   type Intended,
   lengthOfBatches,
+  longestBareText,
   offBy,
   textOffBy,
+  unlessEmpty,
   wholeText,
   withoutTerminator,
 } from './meant-lengths.ts'
@@ -148,6 +151,8 @@ const OTHER_LENGTHS: readonly (readonly [cost: number, Partial<NumberEncoding>])
   [LOCAL_COSTS.rareLengthForm, { width: 4, plus: 0, littleEndian: true }],
 ]
 
+const SHORT_COUNTS = [1, 2, 3]
+
 /** Mistakes in one slot. Of those that encode a slot alike, the first names it. */
 const LOCAL: readonly EncoderMistake[] = [
   mistake('header-tags-missing', LOCAL_COSTS.headerTags, only(inHeader, noTags)),
@@ -195,7 +200,7 @@ const LOCAL: readonly EncoderMistake[] = [
   ...[1, -1].map((error) => wrongValue('count-off', LOCAL_COSTS.countOffByOne, isArray, offBy(error))),
   ...[2, -2].map((error) => wrongValue('count-off', LOCAL_COSTS.countOffByTwo, isArray, offBy(error))),
   // As when the bytes of a short array are counted.
-  ...[1, 2, 3].map((count) =>
+  ...SHORT_COUNTS.map((count) =>
     wrongValue('count-off', LOCAL_COSTS.countFar, isArray, (written) => (written > count + 2 ? count : NaN)),
   ),
   mistake('classic-length', LOCAL_COSTS.otherEncoding, classic),
@@ -248,4 +253,18 @@ export function mistakesIn(slot: GrammarSlot): readonly EncoderMistake[] {
   })
   bySlot.set(slot, found)
   return found
+}
+
+/** The local mistakes of a slot, each made whenever a loop comes to it. */
+export function repeatedMistakesIn(slot: GrammarSlot): EncoderMistake[] {
+  return mistakesIn(slot).flatMap((local) => {
+    const change = local.encode(slot)
+    const encode: Rule = (other) => other === slot && change
+    const repeat = (intended: Intended | undefined, cost = local.cost): EncoderMistake =>
+      mistake(local.code, cost, encode, intended)
+    // A walk cannot branch in every element: the arrays must be equally short, and a string takes all the text.
+    if (local.code === 'count-missing') return SHORT_COUNTS.map((count) => repeat(() => count, LOCAL_COSTS.countFar))
+    if (local.code === 'length-missing') return repeat(longestBareText)
+    return repeat(local.intended && isLength(slot) ? unlessEmpty(local.intended) : local.intended)
+  })
 }

@@ -1,9 +1,9 @@
 /** Searches for one mistake, or two, with which bytes fit their schema. */
 import { type FrameSpec, headerStart } from '../../frame/frame-spec.ts'
 import { hasSwappedSize } from '../identify/possible-specs.ts'
-import { grammarOf, type GrammarSlot } from './grammar.ts'
-import { type EncoderMistake, mistakesIn, SYSTEMATIC } from './mistakes.ts'
-import { type Correction, type WalkContext, Walk } from './walk.ts'
+import { grammarOf, type GrammarSlot, isLength } from './grammar.ts'
+import { type EncoderMistake, mistakesIn, repeatedMistakesIn, SYSTEMATIC } from './mistakes.ts'
+import { type Correction, type Loop, type WalkContext, Walk } from './walk.ts'
 import { MAX_COMMON_COST, MAX_COST_AFTER_TEXT, MAX_PAIRED_COST, PAIR_COST, PENALTY_MARGIN } from '../weights.ts'
 
 export interface SearchLimits {
@@ -16,6 +16,8 @@ export interface SearchLimits {
 
 /** A second mistake is looked for in this many slots before the one that does not fit. */
 const LOOK_BACK_SLOTS = 40
+/** A repeated mistake is first tried on this many slots, which are several elements of most arrays. */
+const PREVIEW_SLOTS = 120
 
 export const netScore = ({ score, cost }: Walk): number => score - cost
 
@@ -26,12 +28,15 @@ export function correctionsOf({ corrections }: Walk): Correction[] {
   return all.reverse().sort((a, b) => a.start - b.start)
 }
 
-/** The walks that reach the last byte, best first, and the steps that the search took. */
-export function searchRepairs(
-  bytes: Uint8Array,
-  spec: FrameSpec,
-  limits: SearchLimits,
-): { walks: Walk[]; steps: number } {
+export interface Repairs {
+  /** The walks with mistakes that reach the last byte, best first. */
+  readonly walks: readonly Walk[]
+  /** The walk without a mistake, if that does too. What is wrong is then in the size or in a batch. */
+  readonly sound?: Walk | undefined
+  readonly steps: number
+}
+
+export function searchRepairs(bytes: Uint8Array, spec: FrameSpec, limits: SearchLimits): Repairs {
   const first = grammarOf(spec)
   if (!first) return { walks: [], steps: 0 }
   const search = new Search({ bytes, spec, maxPenalty: limits.maxPenalty, steps: 0 }, first, limits)
@@ -40,6 +45,7 @@ export function searchRepairs(
   if (limits.maxMistakes > 1 && !isExplained) search.tryPairs()
   return {
     walks: search.complete.sort((a, b) => netScore(b) - netScore(a) || b.corrections!.start - a.corrections!.start),
+    sound: search.sound,
     steps: search.context.steps,
   }
 }
@@ -59,6 +65,7 @@ const correctsText = ({ corrections }: Walk): boolean =>
 
 class Search {
   readonly complete: Walk[] = []
+  sound: Walk | undefined
   readonly #leads: Lead[] = []
 
   constructor(
@@ -68,14 +75,35 @@ class Search {
   ) {}
 
   trySingles(): void {
-    const tryLead = (start: Walk): void => {
-      const end = this.#run(start.fork())
-      if (start.cost <= MAX_PAIRED_COST) this.#leads.push({ start, end })
+    const plain = this.#begin([])
+    const trail: Walk[] = []
+    if (plain.finish(trail)) this.sound = plain
+    const firstVisits = listFirstVisits(trail)
+    // In a sound message, other values in many elements could outscore the true mistake.
+    if (!this.sound) this.#tryRepeated(firstVisits)
+    for (const mistake of SYSTEMATIC) {
+      if (!this.#hasStepsToShare || mistake.cost > this.limits.maxCost) continue
+      // Up to the first slot that it can change, the walk is the plain one.
+      const point = firstVisits.find(({ slot }) => mistake.encode(slot!))
+      this.#addLead(this.#begin([mistake]), point ? this.#run(point.making(mistake)) : plain.making(mistake))
     }
-    for (const mistake of SYSTEMATIC)
-      if (this.context.steps < this.limits.maxSteps / 2 && mistake.cost <= this.limits.maxCost)
-        tryLead(this.#begin([mistake]))
-    this.#branch(this.#begin([]), Infinity, this.limits.maxCost, tryLead)
+    this.#branch(trail, Infinity, this.limits.maxCost, (start) => this.#addLead(start, this.#run(start.fork())))
+  }
+
+  /** Those that fit the first elements best are verified on all, for as long as the steps last. */
+  #tryRepeated(firstVisits: readonly Walk[]): void {
+    const fitting = firstVisits
+      .filter(({ loop }) => mayRepeat(loop))
+      .flatMap((point) => repeatedMistakesIn(point.slot!).map((mistake) => point.making(mistake)))
+      .filter((walk) => walk.cost <= this.limits.maxCost && this.#hasStepsToShare && walk.advance(PREVIEW_SLOTS))
+    for (const walk of fitting.sort(byPromise)) {
+      if (!this.#hasStepsToShare) break
+      if (maySplitOneLength(this.#run(walk))) walk.cost += PAIR_COST
+    }
+  }
+
+  #addLead(start: Walk, end: Walk): void {
+    if (start.cost <= MAX_PAIRED_COST) this.#leads.push({ start, end })
   }
 
   tryPairs(): void {
@@ -87,12 +115,18 @@ class Search {
       const [mistake] = start.systematic
       if (mistake && end.corrections)
         for (const other of SYSTEMATIC) if (other.code !== mistake.code) tryPair(this.#begin([mistake, other]))
-      this.#branch(start, LOOK_BACK_SLOTS, correctsText(start) ? MAX_COST_AFTER_TEXT : MAX_PAIRED_COST, tryPair)
+      const maxCost = correctsText(start) ? MAX_COST_AFTER_TEXT : MAX_PAIRED_COST
+      this.#branch(this.#trace(start), LOOK_BACK_SLOTS, maxCost, tryPair)
     }
   }
 
   get #hasSteps(): boolean {
     return this.context.steps < this.limits.maxSteps
+  }
+
+  /** Half of the steps are kept for the mistakes in one place. */
+  get #hasStepsToShare(): boolean {
+    return this.context.steps < this.limits.maxSteps / 2
   }
 
   #begin(systematic: readonly EncoderMistake[]): Walk {
@@ -108,10 +142,15 @@ class Search {
     return walk
   }
 
-  /** Visits the walk with each local mistake in each of the slots before it goes wrong. */
-  #branch(walk: Walk, slots: number, maxCost: number, visit: (branch: Walk) => void): void {
+  /** Runs the walk, and gives its state before each slot. */
+  #trace(walk: Walk): Walk[] {
     const trail: Walk[] = []
     if (this.#hasSteps) walk.finish(trail)
+    return trail
+  }
+
+  /** Visits a walk with each local mistake in each of the slots before it goes wrong. */
+  #branch(trail: readonly Walk[], slots: number, maxCost: number, visit: (branch: Walk) => void): void {
     for (const point of bySuspicion(trail, slots))
       for (const mistake of mistakesIn(point.slot!)) {
         if (!this.#hasSteps) return
@@ -124,6 +163,23 @@ class Search {
   }
 }
 
+function listFirstVisits(trail: readonly Walk[]): Walk[] {
+  const seen = new Set<GrammarSlot | undefined>()
+  return trail.filter(({ slot }) => !seen.has(slot) && seen.add(slot))
+}
+
+const mayRepeat = (loop: Loop | undefined): boolean => loop !== undefined && (loop.count > 1 || mayRepeat(loop.outer))
+
+/** The leading zeros of one right length also read as a narrower length of 0, in an element of its own. */
+function maySplitOneLength({ corrections }: Walk): boolean {
+  const first = corrections?.previous
+  return first !== undefined && !first.previous && isLength(first.slot) && first.value === 0
+}
+
+/** A mistake that has not shown yet comes last. */
+const byPromise = (a: Walk, b: Walk): number =>
+  Number(!a.corrections) - Number(!b.corrections) || a.penalty + a.cost - (b.penalty + b.cost)
+
 /**
  * Whether the walk really shows a systematic mistake; in a single slot it would be a local one. Integers decode in
  * either byte order, so they count only together with the size, a length or the API.
@@ -134,7 +190,7 @@ function isShownBy({ corrections, context }: Walk, mistake: EncoderMistake): boo
   for (let one = corrections; one; one = one.previous) {
     if (one.mistake !== mistake) continue
     if (one.slot.path === 'header.apiVersion') return true
-    if (one.slot.kind === 'integer' && one.slot.path !== 'header.apiKey') values++
+    if (one.written.littleEndian && one.slot.kind === 'integer' && one.slot.path !== 'header.apiKey') values++
     else structural++
   }
   return structural > 0 && structural + values >= 2

@@ -57,6 +57,8 @@ export class Walk {
   /** The plausibility of the values so far, and its negative part. */
   score = 0
   penalty = 0
+  /** The points of the inserted values that `score` leaves out. */
+  defaultsScore = 0
 
   constructor(
     readonly context: WalkContext,
@@ -67,14 +69,28 @@ export class Walk {
     public cost: number,
   ) {}
 
-  fork(): Walk {
-    const copy = new Walk(this.context, this.systematic, this.slot, this.offset, this.cost)
+  fork(systematic = this.systematic): Walk {
+    const copy = new Walk(this.context, systematic, this.slot, this.offset, this.cost)
     copy.loop = this.loop
     copy.corrections = this.corrections
     copy.growth = this.growth
     copy.score = this.score
     copy.penalty = this.penalty
+    copy.defaultsScore = this.defaultsScore
     return copy
+  }
+
+  /** A fork that makes a mistake from here on. */
+  making(mistake: EncoderMistake): Walk {
+    const copy = this.fork([...this.systematic, mistake])
+    copy.cost += mistake.cost
+    return copy
+  }
+
+  /** Reads at most so many slots. False if the bytes do not fit. */
+  advance(slots: number): boolean {
+    for (let i = 0; i < slots && this.slot; i++) if (!this.step()) return false
+    return true
   }
 
   /** Whether grammar and bytes end together. `trail` receives a fork before each slot. */
@@ -215,9 +231,9 @@ export class Walk {
       case 'integer':
         if (slot.inHeader && slot.name !== 'correlationId')
           return value === (slot.name === 'apiKey' ? spec.apiKey : spec.version)
-        return this.#rate(scoreInteger(slot.name, Number(slot.encoding.width), value))
+        return this.#rateValue(scoreInteger(slot.name, Number(slot.encoding.width), value), slot, start)
       case 'bool':
-        return this.#rate(scoreBool(value))
+        return this.#rateValue(scoreBool(value), slot, start)
       case 'uuid':
         return this.offset === start || this.#rate(scoreUuid(bytes, start))
       case 'marker':
@@ -288,6 +304,14 @@ export class Walk {
       previous: this.corrections,
     }
     return size === this.offset - start
+  }
+
+  /** The default of a missing field is not in the bytes, so repeating it adds no evidence. */
+  #rateValue(points: number, slot: GrammarSlot, start: number): true {
+    const isRepeatedDefault = this.offset === start && this.corrections!.previous?.slot === slot
+    if (!isRepeatedDefault) return this.#rate(points)
+    this.defaultsScore += points
+    return true
   }
 
   #rate(points: number): true {

@@ -1,6 +1,7 @@
 /**
  * Scores the evidence that a layout is the right one: readable names, known codes, valid checksums. Zeros are neutral.
  */
+import { int64At } from '../../bytes/numbers.ts'
 import type { Layout } from '../../layout/layout.ts'
 import type { ProblemCode } from '../../layout/problem.ts'
 import type { NodeShape } from '../../layout/shape.ts'
@@ -16,9 +17,6 @@ import {
   SEVERITY_PENALTIES,
   UNKNOWN_TAG_PENALTY,
 } from '../weights.ts'
-
-/** More rows would hardly change the score. */
-const MAX_SCORED_ROWS = 4000
 
 /** Problems of bytes that end too early. */
 export const TRUNCATION_CODES = new Set<ProblemCode>([
@@ -52,6 +50,9 @@ export function evidence(layout: Layout): number {
   return gain - loss
 }
 
+/** The points that the implausible values lose. */
+export const implausibility = (layout: Layout): number => weighValues(layout).loss
+
 /** Large values of these are less likely, but real: one is a counter and the other random. */
 const ANY_VALUE_FIELDS = new Set(['correlationId', 'SessionId'])
 
@@ -84,8 +85,7 @@ function weighValues(
   const { bytes, tape } = layout
   const { batch, message } = entryBonus(layout)
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-  const rows = Math.min(layout.rowCount, MAX_SCORED_ROWS)
-  for (let row = 0; row < rows; row++) {
+  for (let row = 0; row < layout.rowCount; row++) {
     const shape = tape.shape(row)
     if (shape.role === 'batch') gain += batch
     else if (shape.role === 'message') gain += message
@@ -119,7 +119,7 @@ function leafScore(shape: NodeShape, bytes: Uint8Array, view: DataView, start: n
       if (shape.role === 'count' || shape.role === 'measure') return view.getInt32(start) > 0 ? CLASSIC_LENGTH_BONUS : 0
       return scoreInteger(shape.name, 4, view.getInt32(start))
     case 'int64':
-      return scoreInteger(shape.name, 8, Number(view.getBigInt64(start)))
+      return scoreInteger(shape.name, 8, int64At(bytes, start))
     case 'string':
     case 'compactString':
       return textScore(shape, bytes, start, end)

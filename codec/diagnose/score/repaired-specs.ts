@@ -86,9 +86,10 @@ export function findRepairable(
   for (const spec of [...specs].sort((a, b) => priorOf(b) - priorOf(a))) {
     if (!meter.mayTry || found.some((one) => one.score > CONCLUSIVE_REPAIR_SCORE && one.spec.apiKey !== spec.apiKey))
       break
-    const { walks, steps } = searchRepairs(bytes, spec, QUICK_SEARCH)
+    const { walks, sound, steps } = searchRepairs(bytes, spec, QUICK_SEARCH)
     meter.countSearch(steps)
-    if (walks[0]) found.push({ spec, score: netScore(walks[0]) + priorOf(spec) })
+    const best = sound ?? walks[0]
+    if (best) found.push({ spec, score: netScore(best) + priorOf(spec) })
   }
   return found
     .sort((a, b) => b.score - a.score)

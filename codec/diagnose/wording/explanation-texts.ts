@@ -107,14 +107,17 @@ export const SENTENCES: Record<ExplanationCode, (context: SentenceContext) => Wo
     `These bytes have header v${facts.other}, which has no client id`,
     `Insert a client id, or ff ff for null, at ${at}`,
   ],
-  'field-missing': ({ facts, where }) => [`${where} is missing`, `Insert it; its default is ${facts.hex}`],
+  'field-missing': ({ facts, where }) => [
+    `${where} is missing`,
+    isInBatch(facts) ? `Insert ${facts.hex}${thenUpdate(facts)}` : `Insert it; its default is ${facts.hex}`,
+  ],
   'uuid-form': ({ facts, where }) => [
     `${where} was written ${facts.written}, but a UUID is 16 bytes without a length`,
-    `Write ${facts.hex}${elsewhere(facts)}`,
+    `Write ${facts.hex}`,
   ],
   'integer-width': ({ facts, where }) => [
     `${where} was written as ${facts.written}, but it is ${facts.own}`,
-    `Write ${facts.hex}`,
+    `Write ${facts.hex}${thenUpdate(facts)}`,
   ],
   'surplus-bytes': ({ facts, at }) => [
     `The last field ends at ${at}, with ${plural(Number(facts.count), 'byte')} left over`,
@@ -138,9 +141,9 @@ export const SENTENCES: Record<ExplanationCode, (context: SentenceContext) => Wo
     `${where} has ${plural(Number(facts.count), 'tagged field')}, but the count is missing`,
     `Insert ${facts.hex} at ${at}`,
   ],
-  'tags-surplus': ({ facts, where, at }) => [
+  'tags-surplus': ({ where, at }) => [
     `${where} has an extra byte 00, like a tag buffer where none belongs`,
-    `Remove the byte at ${at}${elsewhere(facts)}`,
+    `Remove the byte at ${at}`,
   ],
   'tags-missing-everywhere': ({ facts, where }) => [
     `${facts.count} tag buffers are missing, starting with ${where}. In a flexible version every struct ends with one, including array elements`,
@@ -176,7 +179,7 @@ export const SENTENCES: Record<ExplanationCode, (context: SentenceContext) => Wo
   ],
   'length-form': ({ facts, where, at }) => [
     `The length of ${where} (${facts.length === -1 ? 'null' : facts.length}) was written as ${facts.written}, ${facts.was}, but it must be ${facts.own}${String(facts.written).startsWith(`${facts.own} of`) ? ' without the +1' : ''}`,
-    `Write ${facts.hex} at ${at}${elsewhere(facts)}`,
+    `Write ${facts.hex} at ${at}`,
   ],
   'length-off': ({ facts, where, at }) => [
     `The length of ${where} is ${facts.stated}, but ${facts.of === 'string' ? 'its text has' : 'the frame fits with'} ${plural(Number(facts.length), 'byte')}. ${whyLengthIsOff(facts)}`,
@@ -209,7 +212,7 @@ export const SENTENCES: Record<ExplanationCode, (context: SentenceContext) => Wo
   'null-marker': ({ facts, where, at }) =>
     `${where} has the marker ${facts.found}, which means present, but no struct follows. A null struct is ff: change ${at} to ff`,
   'zigzag-length': ({ facts, where, at }) =>
-    `The length of ${where} was written as a zigzag varint. A compact length is an unsigned varint of N+1: change ${at} to ${facts.hex}${elsewhere(facts)}`,
+    `The length of ${where} was written as a zigzag varint. A compact length is an unsigned varint of N+1: change ${at} to ${facts.hex}`,
   'zigzag-forgotten': ({ facts, where }) => [
     `Starting with ${where}, the records have unsigned varints. Records use zigzag varints, in which ${facts.found} is ${varintHex(facts.right)}`,
     'Re-encode them, then update the batch length and the CRC',
@@ -306,7 +309,7 @@ function whyLengthIsOff(facts: ExplanationDetails): string {
 }
 
 const writeValue = (facts: ExplanationDetails, at: string): string =>
-  `Write ${facts.hex} at ${at}${facts.plus === 1 ? `, the compact form of ${facts.length}` : ''}${elsewhere(facts)}`
+  `Write ${facts.hex} at ${at}${facts.plus === 1 ? `, the compact form of ${facts.length}` : ''}`
 
 const insertValue = (facts: ExplanationDetails, at: string): string =>
   `Insert ${facts.hex} at ${at}${String(facts.own).endsWith('N+1') ? `, the compact form of ${facts.length}` : ''}`
@@ -315,5 +318,10 @@ const insertValue = (facts: ExplanationDetails, at: string): string =>
 const writeSize = ({ facts, finalSize = Number(facts.rest) }: SentenceContext): string =>
   finalSize === facts.rest ? `Write ${finalSize}` : `Write ${finalSize}, the size after all fixes`
 
-const elsewhere = ({ places = 1 }: ExplanationDetails): string =>
-  places === 1 ? '' : `, and likewise in ${plural(Number(places) - 1, 'more place')}`
+const isInBatch = ({ of }: ExplanationDetails): boolean => of === 'batch' || of === 'record'
+
+/** What must change with a field of a batch's header or of a record. */
+const thenUpdate = (facts: ExplanationDetails): string =>
+  isInBatch(facts)
+    ? `, then update ${facts.of === 'record' ? 'the record length, ' : ''}the batch length and the CRC`
+    : ''

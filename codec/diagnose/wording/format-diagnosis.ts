@@ -1,6 +1,6 @@
 /** Puts a diagnosis into words: its explanations with their doubts, its root cause, or another protocol. */
 import { hexDigits } from '../../bytes/hex.ts'
-import { plural } from '../../bytes/quantities.ts'
+import { formatCount, plural } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import { type Advice, joinAdvice, toAdvice } from '../../layout/advice.ts'
 import { adviseOnProblem } from '../../layout/format-problem.ts'
@@ -13,6 +13,7 @@ import type {
   ExplanationCode,
   RootCause,
 } from '../diagnosis.ts'
+import { WHOLE_FRAME_CODES } from '../diagnosis.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { isSizeChange } from '../cause/change-bytes.ts'
 import { type SentenceContext, SENTENCES, TITLES } from './explanation-texts.ts'
@@ -67,13 +68,23 @@ export const formatForeign = ({ protocol, facts }: Foreign): string => joinAdvic
 export const formatNewline = (count: number): string =>
   `A newline (${plural(count, 'byte')}) follows the frame, as echo and editors add one. It was skipped; a broker would read it as the start of the next size.`
 
+/** The words for a mistake in the whole frame need no number of places. */
+const countPlaces = (code: ExplanationCode, facts: ExplanationDetails = {}): number =>
+  WHOLE_FRAME_CODES.has(code) ? 1 : Number(facts.places ?? 1)
+
 /** A few words that name an explanation. */
-export function explanationTitle({ code, version, also = [] }: Pick<Explanation, 'code' | 'version' | 'also'>): string {
-  const codes = [code, ...also.map((cause) => cause.code)]
-  const titles = [...new Set(codes)].map((one, i) => {
+export function explanationTitle({
+  code,
+  version,
+  also = [],
+  facts,
+}: Pick<Explanation, 'code' | 'version' | 'also'> & Partial<Pick<Explanation, 'facts'>>): string {
+  const counts = new Map<ExplanationCode, number>()
+  for (const cause of [{ code, facts }, ...also])
+    counts.set(cause.code, (counts.get(cause.code) ?? 0) + countPlaces(cause.code, cause.facts))
+  const titles = Array.from(counts, ([one, places], i) => {
     const title = one === 'other-version' ? `${TITLES[one]}: v${version}` : TITLES[one]
-    const places = codes.filter((other) => other === one).length
-    return `${i === 0 ? title : title.replace(/^./, (first) => first.toLowerCase())}${places > 1 ? ` in ${places} places` : ''}`
+    return `${i === 0 ? title : title.replace(/^./, (first) => first.toLowerCase())}${places > 1 ? ` in ${formatCount(places, 'place')}` : ''}`
   })
   return titles.join('; ')
 }
@@ -90,6 +101,24 @@ const DOUBTS: Record<NonNullable<Explanation['doubt']>, string> = {
 
 /** Whether the text of a cause begins by calling it a possible one. It then takes no label such as "Cause". */
 export const statesDoubt = (text: string): boolean => Object.values(DOUBTS).some((doubt) => text.startsWith(doubt))
+
+/** The sentences on the first place of a mistake, then on its other places and on the neighbours that fit too. */
+function adviseOnCause(code: ExplanationCode, context: SentenceContext): Advice {
+  const { text, remedy } = toAdvice(SENTENCES[code](context))
+  const places = countPlaces(code, context.facts)
+  const repeats = places > 1 ? ` This mistake occurs in ${formatCount(places, 'place')}.` : ''
+  const likewise = places > 1 ? ` Do likewise in ${formatCount(places - 1, 'more place')}.` : ''
+  return { text: text + repeats + describeNeighbours(context.facts), ...(remedy && { remedy: remedy + likewise }) }
+}
+
+function describeNeighbours({ orMissing, orResized }: ExplanationDetails): string {
+  const either = (names: string | number): string => String(names).replace(/, (?=\w+$)/, ' or ')
+  const cases = [
+    orMissing && `${either(orMissing)} is missing`,
+    orResized && `${either(orResized)} has the wrong width`,
+  ].filter(Boolean)
+  return cases.length === 0 ? '' : ` The bytes fit about as well if instead ${cases.join(', or if ')}.`
+}
 
 /** One mistake of an explanation, in words. */
 interface FormattedCause extends Cause, Advice {
@@ -111,8 +140,8 @@ export function formatCauses(explanation: Explanation): { causes: FormattedCause
         code: own,
         at,
         facts,
-        title: explanationTitle({ code: own, version }),
-        ...toAdvice(SENTENCES[own](context)),
+        title: explanationTitle({ code: own, version, facts }),
+        ...adviseOnCause(own, context),
       }
     })
   const isSizeSaid = finalSize === undefined || causes.some((cause) => cause.code.startsWith('size-'))
@@ -168,7 +197,7 @@ export function adviseOnRootCause(cause: RootCause, best?: Explanation): Advice 
     return { text: pointer(cause) + text, remedy }
   }
   if (best?.code === code) return adviseOnExplanation(best)
-  return toAdvice(SENTENCES[code as ExplanationCode](sentenceContext({ offset, path }, facts, 'this API', 'frame')))
+  return adviseOnCause(code as ExplanationCode, sentenceContext({ offset, path }, facts, 'this API', 'frame'))
 }
 
 /** Says where the mistake is when that is not where the problem was noticed. */
