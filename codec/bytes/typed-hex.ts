@@ -1,6 +1,7 @@
 /** Hex as people type it into a value, a search, a calculator or an exercise. Unlike `input/`, it never guesses. */
 
 export const HEX_HINT = 'Write two hex digits for each byte, such as 00 0a.'
+export const HALF_BYTE = 'half a byte: hex needs two digits per byte'
 
 const SEPARATOR = /[\s,:]/
 const PREFIXES = /[0\\]x/gi
@@ -46,5 +47,5 @@ const isSeparatorAt = (text: string, at: number): boolean => text.charCodeAt(at)
 /** Why `parseTypedHex` has refused a text. */
 export function explainRefusedHex(text: string): string {
   const hasOtherCharacters = /[^\da-f\s,:]/i.test(text.replace(PREFIXES, ''))
-  return hasOtherCharacters ? 'hex has the digits 0 to 9 and a to f' : 'half a byte: hex needs two digits per byte'
+  return hasOtherCharacters ? 'hex has the digits 0 to 9 and a to f' : HALF_BYTE
 }

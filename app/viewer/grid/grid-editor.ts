@@ -13,7 +13,7 @@
  * editor puts the new layout into its own view instead of waiting for `setView`.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { utf8Encode, type ByteMatch, type Layout, type Range } from '../../../codec/index.ts'
+import { HALF_BYTE, utf8Encode, type ByteMatch, type Layout, type Range } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { commandLetter, isCharacter, type Keystroke } from '../../ui/keys.ts'
@@ -220,6 +220,7 @@ export class GridEditor {
         openBar(this.shown.document.id, 'go')
         return true
     }
+    if (/^[ ,:x]$/i.test(key)) return this.#separate(key, from)
     return /^[0-9a-f]$/i.test(key) && this.#writeDigit(parseInt(key, 16))
   }
 
@@ -321,6 +322,15 @@ export class GridEditor {
     else this.#put(at, at + 1, Uint8Array.of((digit << 4) | (old & 0x0f)), 1)
     this.mode.setState({ low: !low })
     return true
+  }
+
+  /** Digits are never paired across a separator or `0x`. Outside a write, these keys belong to the page. */
+  #separate(key: string, from: number): boolean {
+    if (!this.writer?.store.getState().writing) return false
+    if (!this.mode.getState().low) return true
+    const isPrefix = key.toLowerCase() === 'x' && this.getView().layout.bytes[from]! >> 4 === 0
+    if (!isPrefix) say(`Did not write ${HALF_BYTE}`)
+    return this.#backspace(from)
   }
 
   /** Writes bytes at the caret, or over the selected ones. */

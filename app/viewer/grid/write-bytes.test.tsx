@@ -250,3 +250,15 @@ test('Ctrl+A selects all bytes; a list without an element has nothing to fix', a
   await user.keyboard('{Control>}z{/Control}')
   await expectHex('request', before)
 })
+
+test.each([
+  ['41 42', 'ABop'],
+  ['0x41, 0x42:43', 'ABCp'],
+  ['4 1 42', 'Bhop'],
+  ['i41 4,42', 'ABshop'],
+])('typing %j pairs no digits across a separator', async (keys, value) => {
+  const user = await renderApp('api/OffsetDelete/?values=example&tree=every')
+  await enterAt(user, 'body.GroupId')
+  await user.keyboard(keys)
+  await expectValue('request', 'body.GroupId', `"${value}"`)
+})
