@@ -38,6 +38,9 @@ self.addEventListener('fetch', (event) => {
 /** Whether the name of a file has a hash of its content. */
 const isImmutable = (url) => url.includes('assets/')
 
+/** A file is the same for every request, whatever the host says in `Vary`. */
+const findCached = (request) => caches.match(request, { ignoreVary: true })
+
 /** Every page tries the network, which may have a newer release. */
 async function loadPage(request) {
   try {
@@ -45,30 +48,33 @@ async function loadPage(request) {
     isNetworkSilent = false
     return response
   } catch {
-    return (await caches.match(request)) ?? offlinePage()
+    return (await findCached(request)) ?? offlinePage()
   }
 }
 
 async function loadFile(request) {
-  const cached = await caches.match(request)
+  const cached = await findCached(request)
   if (!cached) return fetch(request)
   if (isImmutable(request.url) || isNetworkSilent) return cached
   return fetchInTime(request).catch(() => cached)
 }
 
 /** Aborts a request that times out. It would otherwise hold one of the browser's few connections to the host. */
-function fetchInTime(request) {
+async function fetchInTime(request) {
   const controller = new AbortController()
   const timer = setTimeout(() => {
     isNetworkSilent = true
     controller.abort()
   }, TIMEOUT_MS)
-  return fetch(request, { signal: controller.signal }).finally(() => clearTimeout(timer))
+  const response = await fetch(request, { signal: controller.signal }).finally(() => clearTimeout(timer))
+  // A proxy responds like this when it cannot reach the host. A 403 or 404 is meant for the visitor.
+  if (response.status >= 500) throw new Error(`HTTP status ${response.status}`)
+  return response
 }
 
 /** The cached empty page, whose scripts render any URL. */
 async function offlinePage() {
-  const found = await caches.match(site + page)
+  const found = await findCached(site + page)
   if (!found) return Response.error()
   const html = (await found.text()).replace('<base href="./"', () => `<base href="${site}"`)
   return new Response(html, { headers: { 'content-type': 'text/html; charset=utf-8' } })

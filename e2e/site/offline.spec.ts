@@ -87,6 +87,33 @@ test('a network that answers nothing is waited for once, and used again when it 
   }
 })
 
+test('the cache stands in for a host that sends Vary or responds 502, but not for a 403 or 404', async ({ page }) => {
+  const serveFile = createFileHandler('dist', {})
+  let failure: number | 'reset' | undefined
+  const host = createServer((request, response) => {
+    // The handler's own headers would replace one that is merely set.
+    const writeHead = response.writeHead.bind(response)
+    response.writeHead = (status, headers) => writeHead(status, { ...(headers as object), vary: 'Origin' })
+    if (failure === undefined) serveFile(request, response)
+    else if (failure === 'reset') request.socket.destroy()
+    else response.writeHead(failure, { 'content-type': 'text/plain' }).end('From the proxy')
+  })
+  await new Promise<void>((resolve) => host.listen(0, '127.0.0.1', resolve))
+  const site = `http://127.0.0.1:${String((host.address() as AddressInfo).port)}`
+  try {
+    await page.goto(site)
+    await waitUntilCached(page)
+    for (failure of ['reset', 500, 502] as const) {
+      await page.goto(`${site}/api/Heartbeat/`)
+      await expect(grid(page, 'request')).toBeVisible()
+    }
+    for (failure of [403, 404]) expect((await page.goto(`${site}/api/Heartbeat/`))?.status()).toBe(failure)
+  } finally {
+    host.close()
+    host.closeAllConnections()
+  }
+})
+
 test('a site that the CLI serves is not cached', async ({ page }) => {
   await page.route('**/wirescope/', async (route) => {
     const response = await route.fetch()
