@@ -26,14 +26,22 @@ export function createDatabaseStorage(name: string): DocumentStorage {
   }
 
   return {
-    list: async () => (await run('readonly', (infos) => infos.getAll() as IDBRequest<{ id: string }[]>)).result,
+    async list() {
+      const [listed, keys] = await run(
+        'readonly',
+        (infos, contents) => [infos.getAll() as IDBRequest<{ id: string }[]>, contents.getAllKeys()] as const,
+      )
+      const stored = new Set(keys.result)
+      // A bare id counts as unreadable, and is removed.
+      return listed.result.map((info) => (stored.has(info.id) ? info : { id: info.id }))
+    },
     read: async (id) => (await run('readonly', (_, contents) => contents.get(id) as IDBRequest<unknown>)).result,
-    write: (info, content) =>
-      run('readwrite', (infos, contents) => {
-        // Store the content first: if the browser cannot clone it, this throws before any metadata is written.
-        contents.put(content, info.id)
-        infos.put(info)
-      }),
+    async write(info, content) {
+      // Store the content first: if the browser cannot clone it, this throws before any metadata is written.
+      const requests = await run('readwrite', (infos, contents) => [contents.put(content, info.id), infos.put(info)])
+      // After `commit`, a failed request need not abort the others. WebKit's private windows refuse a File that way.
+      for (const { error } of requests) if (error) throw error
+    },
     remove: (ids) =>
       run('readwrite', (infos, contents) => {
         for (const id of ids) for (const store of [infos, contents]) store.delete(id)

@@ -309,3 +309,23 @@ for (const [how, deny] of [
     await expect(recent(page)).toHaveCount(0)
     expect(errors).toEqual([])
   })
+
+test('a document whose content is missing is not listed', async ({ page }) => {
+  for (const api of ['Heartbeat', 'OffsetDelete']) {
+    await openApi(page, api)
+    await type(page, 'request', 'body.GroupId', 'a')
+    await expectStored(page, api === 'Heartbeat' ? [/^Heartbeat/] : [/^Heartbeat/, /^OffsetDelete/])
+  }
+  await page.evaluate(async () => {
+    const opening = indexedDB.open('wirescope /wirescope/')
+    await new Promise((resolve) => (opening.onsuccess = resolve))
+    const transaction = opening.result.transaction('contents', 'readwrite')
+    // Ids begin with the time, so this is the earlier document.
+    transaction
+      .objectStore('contents')
+      .delete(IDBKeyRange.upperBound((history.state as { document: string }).document, true))
+    await new Promise((resolve) => (transaction.oncomplete = resolve))
+  })
+  await page.goto('')
+  await expect(page.getByRole('region', { name: 'Recent documents' }).getByRole('link')).toHaveText([/^OffsetDelete/])
+})

@@ -1,5 +1,5 @@
 /** Preserves a paste and its edits: in memory while the user visits other pages, and in the browser's storage. */
-import { formatNumber, plural, specLabel, visibleText } from '../../../../codec/index.ts'
+import { formatNumber, plural, specLabel, sumOf, visibleText } from '../../../../codec/index.ts'
 import { createAutosave, type DocumentSnapshot } from '../../../document/autosave.ts'
 import type { UndoHistory } from '../../../document/history.ts'
 import { documentHasSecrets } from '../../../document/secret-content.ts'
@@ -18,9 +18,14 @@ import { dropLinkOnChange, findUrlBytes, showLink } from './linked-paste.ts'
 import { createPasteHistory, pasteHistory, recordIn } from './paste-history.ts'
 import { applyEdits, type EditedFrame, listEdits, rescueEdits } from './stored-edits.ts'
 
+/** Since version 2, a text is a string. Before, it was a Blob, which WebKit's private windows do not store. */
+const VERSION = 2
+
 interface StoredPaste extends Pick<Pasted, 'form' | 'selected'> {
+  /** Absent up to release 1.4.0. */
+  readonly version?: number
   /** The text or the file that was pasted; or one frame, which comes from the page of an API. */
-  readonly input: Blob | FoundFrame
+  readonly input: string | Blob | FoundFrame
   readonly edited: readonly EditedFrame[]
   /** Absent in what earlier releases stored. */
   readonly part?: Pasted['part']
@@ -153,17 +158,30 @@ function createSnapshot(one: OpenPaste): DocumentSnapshot | null | 'secret' {
   if (hasSecrets) return 'secret'
   if (!found || status !== 'read') return null
   const edited = listEdits(frames)
-  const input = file ?? (text === '' ? frames[0]! : new Blob([text]))
-  const content: StoredPaste = { input, form, linkedForm, part, selected, selectedError, field: one.field, edited }
+  const input = file ?? (text === '' ? frames[0]! : text)
+  const content: StoredPaste = {
+    version: VERSION,
+    input,
+    form,
+    linkedForm,
+    part,
+    selected,
+    selectedError,
+    field: one.field,
+    edited,
+  }
   return {
     href: PASTE_HREF,
     title: frames.length > 0 ? 'Pasted bytes' : 'Pasted text',
     about: describeContent(found),
-    size: [input instanceof Blob ? input.size : input.bytes.length, ...edited.map(({ bytes }) => bytes.length)].reduce(
-      (sum, size) => sum + size,
-    ),
+    size: measureInput(input) + sumOf(edited, ({ bytes }) => bytes.length),
     content,
   }
+}
+
+function measureInput(input: StoredPaste['input']): number {
+  if (typeof input === 'string') return new Blob([input]).size
+  return input instanceof Blob ? input.size : input.bytes.length
 }
 
 function describeContent({ frames, items, explanation }: InputResult): string {
@@ -198,9 +216,12 @@ async function restorePaste(document: string, onReady: () => void, signal: Abort
     return undefined
   }
   const { input, form, linkedForm = null, part = null } = content
-  if (!(input instanceof Blob)) show(input)
+  const restoreText = (text: string): void =>
+    restore({ ...EMPTY_PASTE, status: 'reading', form, linkedForm, part, text })
+  if (typeof input === 'string') restoreText(input)
+  else if (!(input instanceof Blob)) show(input)
   else if (input instanceof File) restore({ ...EMPTY_PASTE, status: 'reading', form, file: input })
-  else restore({ ...EMPTY_PASTE, status: 'reading', form, linkedForm, part, text: await input.text() })
+  else restoreText(await input.text())
   onReady()
   const { text } = pasteStore.getState()
   await settled()
@@ -224,7 +245,8 @@ function restoreView({ edited, selectedError = null, field, ...stored }: StoredP
 
 /** Validates stored content; undefined if it has another shape, as from another release. */
 function parseStoredPaste(content: unknown): StoredPaste | undefined {
-  const { input, edited, selected } = content as Partial<StoredPaste>
-  const isInput = input instanceof Blob || input?.bytes instanceof Uint8Array
+  const { version = 1, input, edited, selected } = content as Partial<StoredPaste>
+  if (version > VERSION) return undefined
+  const isInput = typeof input === 'string' || input instanceof Blob || input?.bytes instanceof Uint8Array
   return isInput && Array.isArray(edited) && typeof selected === 'number' ? (content as StoredPaste) : undefined
 }
