@@ -7,7 +7,7 @@ import { PendingOverlay } from './ui/overlay.ts'
 import { useView, viewStore } from './ui/view-store.ts'
 import { PAGES } from './page-table.tsx'
 import { currentUrl } from './routing/browser-history.ts'
-import { listenForNavigation, readPresent, useVisit } from './routing/router.ts'
+import { listenForNavigation, readPresent, restoreScrollAfterLoad, useVisit } from './routing/router.ts'
 import { listenForShortcuts } from './shell/shortcuts.ts'
 import { TopBar } from './shell/top-bar.tsx'
 import { preparePasteWorker } from './workers/run-job.ts'
@@ -82,7 +82,7 @@ export function App({ onInteractive }: AppProps) {
       <Suspense fallback={<main id="main" className="page-empty" />}>
         <Page key={visit.id} visit={visit} />
         <ReportInteractive onInteractive={onInteractive} />
-        {visit.id > 0 && <FocusHeading key={`arrival ${visit.id}`} />}
+        {visit.id > 0 ? <FocusHeading key={`arrival ${visit.id}`} /> : <RestoreScroll />}
       </Suspense>
       <Suspense fallback={<PendingOverlay onLeave={closeDialog} />}>
         {dialog !== null && dialog !== 'share' && <SiteDialog name={dialog} current={current} onClose={closeDialog} />}
@@ -94,6 +94,11 @@ export function App({ onInteractive }: AppProps) {
 /** Reports that the page is interactive. React hydrates the page inside Suspense later than the shell around it. */
 function ReportInteractive({ onInteractive }: AppProps) {
   useLayoutEffect(() => onInteractive?.(), [onInteractive])
+  return null
+}
+
+function RestoreScroll() {
+  useEffect(restoreScrollAfterLoad, [])
   return null
 }
 

@@ -13,6 +13,7 @@ import { useSyncExternalStore } from 'react'
 import { getApi, type ApiInfo, type Side } from '../../codec/index.ts'
 import type { SendAttempt } from '../document/broker-store.ts'
 import { flushWrites } from '../ui/flush-writes.ts'
+import { isPlainClick } from '../ui/keys.ts'
 import type { DocumentSource } from '../document/source.ts'
 import {
   currentEntry,
@@ -22,6 +23,7 @@ import {
   replaceUrl,
   resetHistoryWrites,
 } from './browser-history.ts'
+import { cancelScrollRestore, restoreScroll } from './restore-scroll.ts'
 import { rootUrl } from './root-url.ts'
 import { routeOf, type Route } from './route-of.ts'
 
@@ -77,12 +79,22 @@ const findApi = (name: string): ApiInfo | undefined => getApi(/^\d+$/.test(name)
 const listeners = new Set<() => void>()
 let current: Visit = { id: 0, document: '', isReturn: false, route: { page: 'front' }, handover: {} }
 
+/** Where the first visit's entry was left. It is read at once, because a scroll to an anchor overwrites it. */
+let scrollBeforeLoad: number | undefined
+
 /** Sets the first visit: from the browser's URL, or from `built` when prerendering. */
 export function beginVisits(built?: Pick<Visit, 'document' | 'route'>): Visit {
   // The browser itself follows a link that is clicked before the page's code is there.
   const isLink = (): boolean => document.referrer.startsWith(rootUrl.href)
   current = { ...current, handover: {}, ...(built ?? { ...resolveDocument(isLink()), route: resolveRoute() }) }
+  if (!built) scrollBeforeLoad = currentEntry()?.scrollY
   return current
+}
+
+/** Call it once the first page is drawn. A reader who has scrolled its prerendered HTML stays there. */
+export function restoreScrollAfterLoad(): void {
+  const hasReaderScrolled = scrollY > 0 && currentUrl().hash === ''
+  if (scrollBeforeLoad !== undefined && !hasReaderScrolled) restoreScroll(scrollBeforeLoad)
 }
 
 /** The sessionStorage key of `editedDocuments`. */
@@ -137,6 +149,7 @@ function resolveRoute(): Visit['route'] {
 }
 
 function startVisit(handover: Handover = {}): void {
+  cancelScrollRestore()
   current = { id: current.id + 1, ...resolveDocument(true), route: resolveRoute(), handover }
   if (current.route.page === 'front') navigationHooks.onFrontPage?.()
   for (const listener of listeners) listener()
@@ -201,15 +214,7 @@ function rememberScroll(): void {
 /** Follows plain clicks on links of this site and the browser's back and forward buttons. Returns a cleanup function. */
 export function listenForNavigation(): () => void {
   const onClick = (event: MouseEvent): void => {
-    if (
-      event.defaultPrevented ||
-      event.button !== 0 ||
-      event.metaKey ||
-      event.ctrlKey ||
-      event.shiftKey ||
-      event.altKey
-    )
-      return
+    if (event.defaultPrevented || !isPlainClick(event)) return
     const link = (event.target as Element | null)?.closest('a')
     if (!link?.href || link.target !== '' || link.hasAttribute('download')) return
     const url = new URL(link.href)
@@ -225,10 +230,7 @@ export function listenForNavigation(): () => void {
     const entry = currentEntry()
     startVisit()
     // A link to an anchor of the same page has made a new entry, and the page scrolls there itself.
-    if (!entry) return
-    const { scrollY: y = 0 } = entry
-    // Wait two animation frames: the page of the entry has to be laid out before it can be scrolled.
-    requestAnimationFrame(() => requestAnimationFrame(() => scrollTo(0, y)))
+    if (entry) restoreScroll(entry.scrollY ?? 0)
   }
   let timer = 0
   const onScroll = (): void => {
@@ -242,6 +244,8 @@ export function listenForNavigation(): () => void {
   window.addEventListener('popstate', resetHistoryWrites, { signal })
   window.addEventListener('popstate', onPop, { signal })
   window.addEventListener('scroll', onScroll, { signal, passive: true })
+  // A reload can come before the timer.
+  window.addEventListener('beforeunload', () => timer !== 0 && rememberScroll(), { signal })
   // Back or Forward can come between the first visit and the end of hydration.
   const hasMoved = (currentEntry()?.document ?? current.document) !== current.document
   if (hasMoved) onPop()

@@ -19,6 +19,10 @@ export function commandLetter({ key, code, altKey, ctrlKey, metaKey }: Keystroke
   return /^[\p{L}\p{M}]$/u.test(key) ? /^Key(\w)$/.exec(code)?.[1]?.toLowerCase() : undefined
 }
 
+/** Other clicks on a link are for the browser: a new tab, a new window or a download. */
+export const isPlainClick = (click: Omit<Keystroke, 'key' | 'code'> & Pick<MouseEvent, 'button'>): boolean =>
+  click.button === 0 && !(click.altKey || click.ctrlKey || click.metaKey || click.shiftKey)
+
 /** Whether the key only modifies the next one. */
 export const isModifier = (key: string): boolean => /^(Shift|Control|Alt|AltGraph|Meta|CapsLock)$/.test(key)
 
