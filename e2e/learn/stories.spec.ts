@@ -146,3 +146,14 @@ test.describe('without JavaScript', () => {
     }
   })
 })
+
+freshTest('a story that is printed from a wide window has all its lanes', async ({ page }) => {
+  await page.setViewportSize({ width: 1920, height: 950 })
+  await page.goto('learn/replication/')
+  await expect(page.locator('.story-page.is-live')).toBeVisible()
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
+  await page.emulateMedia({ media: 'print' })
+  const last = (await page.locator('.story-rows .lane-role', { hasText: 'Broker 3' }).boundingBox())!
+  // A4 within its margins.
+  expect(last.x + last.width).toBeLessThan(718)
+})

@@ -1,13 +1,14 @@
 /** The arrows of all steps of a story or a finding, with the current step banded and later ones dimmed. */
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { type Lane, type SequenceRow, sumOf } from '../../../codec/index.ts'
+import { usePrinting } from '../../ui/use-printing.ts'
 import { extraHeightOf, spreadLanes } from '../../viewer/sequence/geometry.ts'
 import { LaneRoles, ROLES_HEIGHT } from '../../viewer/sequence/lane-heads.tsx'
 import { RowPicture, SequenceLegend } from '../../viewer/sequence/row-picture.tsx'
 import type { LinkTo } from './stepper.tsx'
 import './story-diagram.css'
 
-/** The diagram's size until it is measured, as in the prerendered HTML: its width in a window of 1280 px. */
+/** The diagram's size on paper and until it is measured: its width in a window of 1280 px. */
 const DEFAULT_SIZE = { width: 760, height: 0, recentHeight: 0 }
 /** The space above the first arrow of a step, as a fraction of a row's height. */
 const STEP_GAP = 0.3
@@ -55,7 +56,8 @@ function findRecent(bands: readonly Band[], at: number, room: number, measure: (
 
 export function StoryDiagram({ lanes, bands, titles, at, go, linkTo, isEven, onUnfold, children }: StoryDiagramProps) {
   const scroller = useRef<HTMLDivElement>(null)
-  const [{ width, height, recentHeight }, setSize] = useState(DEFAULT_SIZE)
+  const [measured, setSize] = useState(DEFAULT_SIZE)
+  const { width, height, recentHeight } = usePrinting() ? DEFAULT_SIZE : measured
   const rows = useMemo(() => bands.flatMap((band) => band.rows), [bands])
   const geometry = useMemo(() => spreadLanes(lanes, rows, width, isEven), [lanes, rows, width, isEven])
   const fitting = (height - ROLES_HEIGHT - 4) / (rows.length + STEP_GAP * bands.length)
