@@ -306,3 +306,11 @@ test('a diagnosis scrolls rather than push the first row in view down', async ({
   await page.locator('.diagnosis-box .causes').evaluate((node) => node.style.setProperty('padding-bottom', '40px'))
   await expectTop(wait, top)
 })
+
+test('the list in a narrow cell shows only its arrow', async ({ page }) => {
+  await page.setViewportSize(LAPTOP)
+  await openApi(page, 'Metadata', '?values=example&side=response')
+  const cell = row(page, 'response', 'body.Topics[0].Partitions[0].LeaderId')
+  await cell.click()
+  await expect(cell.locator('select')).toHaveCSS('width', '24px')
+})

@@ -34,7 +34,7 @@ export function StripViewport({ grid, stretches, width }: StripViewportProps) {
     const { style } = frame.current
     // Rounded, so that an edit which moves nothing visible causes no layout.
     style.setProperty('--left', (left / width).toFixed(4))
-    style.setProperty('--width', ((xAtScrollTop(scrollTop + clientHeight) - left) / width).toFixed(4))
+    style.setProperty('--band-width', ((xAtScrollTop(scrollTop + clientHeight) - left) / width).toFixed(4))
   })
   // Not a layout effect: the grid is mounted after the strip.
   useEffect(() => {

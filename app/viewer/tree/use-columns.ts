@@ -1,11 +1,15 @@
 /** The widths of a tree's columns. They follow the rows, but move nothing from under the pointer. */
-import { useMemo, useState, type MouseEvent } from 'react'
+import { useMemo, useState, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react'
+import { flushSync } from 'react-dom'
+import { isModifier } from '../../ui/keys.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { measureColumns } from './row-labels.ts'
 
+const isOnAdd = ({ target }: MouseEvent): boolean => (target as Element).closest('.row-add') !== null
+
 /**
- * Within one message and version, a column never narrows. After a click on Add, it widens only once the pointer has left the
- * tree. `handlers` go on the element around the tree.
+ * Within one message and version, a column never narrows. After a click on Add, it widens only at the first key, or once
+ * the pointer has left Add. `handlers` go on the element around the tree.
  */
 export function useColumns(flat: FlatTree, lines: readonly number[]) {
   const needed = useMemo(() => measureColumns(flat, lines), [flat, lines])
@@ -18,10 +22,17 @@ export function useColumns(flat: FlatTree, lines: readonly number[]) {
   else if (isTooNarrow && !isHeld)
     setShown({ name: Math.max(needed.name, shown.name), type: Math.max(needed.type, shown.type), listing })
   const handlers = {
-    onClickCapture({ target }: MouseEvent): void {
-      if ((target as Element).closest('.row-add')) setHeld(true)
+    onClickCapture(event: MouseEvent): void {
+      if (isOnAdd(event)) setHeld(true)
+    },
+    onKeyDownCapture({ key }: KeyboardEvent): void {
+      if (!isModifier(key)) setHeld(false)
+    },
+    onPointerMove(event: PointerEvent): void {
+      // At once, so that nothing moves between a press and its release.
+      if (isHeld && event.buttons === 0 && !isOnAdd(event)) flushSync(() => setHeld(false))
     },
     onPointerLeave: (): void => setHeld(false),
   }
-  return { name: shown.name, type: shown.type, handlers }
+  return { name: shown.name, type: shown.type, isTooNarrow, handlers }
 }

@@ -127,7 +127,7 @@ export function SchemaPanel({ side }: { readonly side: Side }) {
       </div>
       <div ref={list} className="schema-lines" tabIndex={firstField < 0 ? 0 : undefined} onKeyDown={walk}>
         {lines.map(({ text, path, present }, i) => {
-          const indent = { '--indent': text.search(/\S/) } as CSSProperties
+          const indent = { '--line-indent': text.search(/\S/) } as CSSProperties
           const className = `schema-line${present ? '' : ' is-absent'}`
           if (path === null || !isField(text, path))
             return (
