@@ -1,6 +1,6 @@
 // Runs before the first paint. It sets attributes on <html> for what the prerendered HTML cannot know, the user's
 // stored preferences and the URL, and style sheets read them. It also records clicks and keys until the page is
-// hydrated.
+// hydrated, and guards against the middle button's paste.
 ;(function () {
   var root = document.documentElement
   // Only the page of an API has this attribute: whether its HTML shows Both with every field.
@@ -48,6 +48,7 @@
       ).then(() => root.removeAttribute('data-defer-fonts')),
     )
   } else document.querySelectorAll('link[as="font"]').forEach((link) => (link.rel = 'preload'))
+  ignoreMiddlePaste()
   document.stopRecording = recordInput()
   // `data-other` marks a URL that does not match the HTML: another version, edited or pasted bytes, or an embed.
   var version = /[?&]v=([^&]*)/.exec(location.search)
@@ -71,6 +72,29 @@
     (version && version[1] !== root.getAttribute('data-version'))
   )
     root.setAttribute('data-other', '')
+
+  function isTextField(target) {
+    return target.matches?.('input, textarea')
+  }
+
+  // On Linux, a middle click anywhere pastes the selected text. Only a text field under the pointer may take it.
+  // This listener is the first, so it also guards embeds and the recording.
+  function ignoreMiddlePaste() {
+    var clicked = null
+    function note(event) {
+      clicked = event.button === 1 ? event.target : null
+      // The paste comes in the same task. A later one is from the browser's menu.
+      if (clicked) setTimeout(() => (clicked = null))
+    }
+    function onPaste(event) {
+      var isAimed = clicked === event.target && isTextField(clicked)
+      if (!clicked || isAimed || !event.isTrusted) return
+      event.preventDefault()
+      event.stopImmediatePropagation()
+    }
+    for (var type of ['pointerdown', 'pointerup', 'mouseup', 'keydown']) addEventListener(type, note, true)
+    addEventListener('paste', onPaste, true)
+  }
 
   // Records clicks, keys, pastes, drops and the elements that got the focus in between, and shows that it did. The result ends the
   // recording and returns it; app/ui/input-buffer.ts replays it.
@@ -170,10 +194,6 @@
       recorded.push({ dropped, path: event.composedPath() })
       isTypedKnown = false
       showTaken()
-    }
-
-    function isTextField(target) {
-      return target.matches?.('input, textarea')
     }
 
     function isForBrowser({ key, target }, mayOpenValue) {

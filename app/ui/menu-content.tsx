@@ -125,14 +125,23 @@ function Popup({ groups, align, returnFocus, onClosed, children }: PopupProps) {
     if (movesFocus) pending.current = onSelect
     else onSelect?.()
   }
-  const onCloseAutoFocus = (event: Event): void => {
+  const hasMovedFocus = useRef(false)
+  // Radix returns the focus only after a timeout. A key or paste until then would be lost, or go into the selected value.
+  const onRemove = (): void => {
+    if (!onClosed && document.activeElement?.closest('.menu')) returnFocus()
     const run = pending.current
     pending.current = undefined
-    const close = run ? returnFocus : onClosed
-    if (!close) return
-    event.preventDefault()
-    close()
-    run?.()
+    hasMovedFocus.current = run !== undefined
+    if (!run) return
+    // After React's commit, and before any further input.
+    queueMicrotask(() => {
+      returnFocus()
+      run()
+    })
+  }
+  const onCloseAutoFocus = (event: Event): void => {
+    if (hasMovedFocus.current || onClosed) event.preventDefault()
+    if (!hasMovedFocus.current) onClosed?.()
   }
   return (
     <Dropdown.Portal container={document.getElementById('main')}>
@@ -144,7 +153,7 @@ function Popup({ groups, align, returnFocus, onClosed, children }: PopupProps) {
         collisionPadding={8}
         onCloseAutoFocus={onCloseAutoFocus}
       >
-        <WhileOpen returnFocus={onClosed ? undefined : returnFocus} />
+        <WhileOpen onRemove={onRemove} />
         {children}
         <Groups groups={groups} select={select} />
       </Dropdown.Content>
@@ -253,13 +262,10 @@ function Submenu({ item: { label, disabled = false }, groups, select }: ItemProp
   )
 }
 
-/** Mounted only while the menu is open: it registers the overlay, and returns the focus on close. */
-function WhileOpen({ returnFocus }: { readonly returnFocus: (() => void) | undefined }) {
+/** Mounted only while the menu is open: it registers the overlay, and reports the close at once. */
+function WhileOpen({ onRemove }: { readonly onRemove: () => void }) {
   useOverlay()
-  // Radix returns the focus only after a timeout, and a key pressed until then would be lost.
-  const onClose = useEffectEvent(() => {
-    if (document.activeElement?.closest('.menu')) returnFocus?.()
-  })
+  const onClose = useEffectEvent(onRemove)
   useLayoutEffect(() => () => onClose(), [])
   return null
 }

@@ -86,6 +86,21 @@ export const LOOKS: Readonly<Record<string, Action>> = {
     await tab.readCopied(() => tab.press('ControlOrMeta+c'))
     await tab.press('ControlOrMeta+v')
   }),
+  // On Linux, it pastes the text that was last selected, here the query of Find.
+  middleClick: action(
+    ifRow(isTypable, 4),
+    (random, now) => ({
+      ...anyRow(isTypable)(random, now),
+      selector: random.pick(['[role=tab]', 'h1', '.run', '.row-name']),
+    }),
+    async (tab, { selector, ...row }) => {
+      await tab.choose('^More actions', '^Find')
+      await tab.type('41')
+      await tab.press('ControlOrMeta+a', 'Escape')
+      await clickRow(tab, row, 'name')
+      await tab.click({ selector }, { button: 'middle' })
+    },
+  ),
   find: action(ifFrame(5), oneOf('ORDER', 'ErrorCode', 'LEADER_NOT', 'partition', 'ff', '1'), async (tab, query) => {
     if (hasKeyboard(tab.now) || tab.now.focus === 'value') await tab.press('ControlOrMeta+f')
     else await tab.choose('^More actions', '^Find')

@@ -85,8 +85,18 @@ export class Tab {
 
   /** `onAimed` runs once the target is in view. */
   async click(target: Target, { button = 'left', onAimed }: ClickOptions = {}): Promise<void> {
-    const point = await this.page.evaluate((one) => probe.locate(one), target)
-    need(point)
+    const locate = async (): Promise<[x: number, y: number]> => {
+      const found = await this.page.evaluate((one) => probe.locate(one), target)
+      need(found)
+      return found
+    }
+    let point = await locate()
+    // Columns widen when the pointer leaves Add, long before a hand arrives at its next target.
+    if ((await this.page.locator('[data-too-narrow]').count()) > 0) {
+      await this.page.mouse.move(...point)
+      await this.settle()
+      point = await locate()
+    }
     await onAimed?.()
     await this.page.mouse.click(...point, { button })
     await this.settle()
@@ -128,6 +138,6 @@ export class Tab {
 }
 
 interface ClickOptions {
-  readonly button?: 'left' | 'right'
+  readonly button?: 'left' | 'middle' | 'right'
   readonly onAimed?: () => Promise<void>
 }

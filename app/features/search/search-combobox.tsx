@@ -1,9 +1,10 @@
 /** The search input with its list of matches. Choosing a match navigates to it. */
 import { useCombobox } from 'downshift'
-import { useEffect, useLayoutEffect, useState, type ReactNode } from 'react'
+import { useEffect, useLayoutEffect, useState, type MouseEvent, type ReactNode } from 'react'
 import { visibleText } from '../../../codec/index.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { bufferKeys } from '../../ui/input-buffer.ts'
+import { isPlainClick } from '../../ui/keys.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { navigate } from '../../routing/router.ts'
@@ -142,10 +143,17 @@ interface ItemProps {
   /** Set for the first match of each kind. */
   readonly heading: string | undefined
   readonly isActive: boolean
-  readonly option: object
+  readonly option: { readonly onClick?: ((event: MouseEvent) => void) | undefined }
 }
 
-function Item({ match: { kind, number, name, letters, about }, heading, isActive, option }: ItemProps) {
+function Item({ match: { kind, number, name, letters, about, href }, heading, isActive, option }: ItemProps) {
+  // A message is handed to its page, and is in no URL.
+  const isLink = kind !== 'message'
+  const onClick = (event: MouseEvent): void => {
+    if (isLink && !isPlainClick(event)) return
+    event.preventDefault()
+    option.onClick?.(event)
+  }
   return (
     <>
       {heading !== undefined && (
@@ -153,14 +161,22 @@ function Item({ match: { kind, number, name, letters, about }, heading, isActive
           {heading}
         </li>
       )}
-      <li {...option} className={`search-item is-${kind}${isActive ? ' is-active' : ''}`}>
-        <span className="search-key" translate="no">
-          {number}
-        </span>
-        <Phrase as="span" className="search-name" translate={translateMode(name)}>
-          {highlight(name, letters)}
-        </Phrase>
-        <span className="search-about">{about}</span>
+      <li role="presentation">
+        <a
+          {...option}
+          href={isLink ? href : undefined}
+          tabIndex={-1}
+          onClick={onClick}
+          className={`search-item is-${kind}${isActive ? ' is-active' : ''}`}
+        >
+          <span className="search-key" translate="no">
+            {number}
+          </span>
+          <Phrase as="span" className="search-name" translate={translateMode(name)}>
+            {highlight(name, letters)}
+          </Phrase>
+          <span className="search-about">{about}</span>
+        </a>
       </li>
     </>
   )

@@ -3,8 +3,8 @@
  * character, Backspace or a paste that is no frame goes into its value, as in a spreadsheet. Keys that people press while
  * they only read, such as Space, start no edit.
  *
- * The editor gets the focus during `keydown`, so the browser itself types the character, also with a dead key or an input
- * method. A view calls the rule for its own keys. The page calls it for keys that no widget has taken, because a field
+ * The editor gets the focus during `keydown`, so the browser itself types the character. The accent of a dead key is
+ * lost. A view calls the rule for its own keys. The page calls it for keys that no widget has taken, because a field
  * that was selected by a link or a button looks the same. A field that the page has selected by itself takes nothing until
  * its view has the focus: the user is still busy elsewhere.
  */

@@ -15,6 +15,7 @@ import type { Layout, Range } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
 import { ShownBytesProvider } from '../../document/shown-bytes.ts'
+import { useClipboardEvent } from '../../ui/use-clipboard-event.ts'
 import { usePrinting } from '../../ui/use-printing.ts'
 import { EditorHostProvider } from '../editors/editor-host.ts'
 import { pasteIntoSelection, useTypeToEdit } from '../editors/type-to-edit.ts'
@@ -83,6 +84,7 @@ export function FieldsView({
   useLayoutEffect(() => {
     commands.update({ lines, selected, element: element.current, isReadOnly, secretsOf, select: onSelect, setEditing })
   }, [commands, lines, selected, isReadOnly, secretsOf, onSelect])
+  useClipboardEvent(element, 'paste', pasteIntoSelection)
   useTypeToEdit(element, position && selected, () => commands.findValue(), document.id)
   useSpokenEffects(document)
   useImperativeHandle(ref, () => commands, [commands])
@@ -142,7 +144,6 @@ export function FieldsView({
             if (!hasPageUndo) commands.onUndoKey(event)
             commands.onKeyDown(event)
           }}
-          onPaste={(event) => pasteIntoSelection(event.nativeEvent)}
           onBlur={({ relatedTarget }) => {
             if (relatedTarget && !relatedTarget.closest('.field-editor')) setEditing(undefined)
           }}

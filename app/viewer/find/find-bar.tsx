@@ -1,8 +1,8 @@
 /** The controls of Find. They are in the first script and take typing at once; the search loads on first use. */
-import { Suspense, useState } from 'react'
+import { type KeyboardEvent, Suspense, useState } from 'react'
 import type { SearchForm } from '../../../codec/index.ts'
 import { IconButton } from '../../ui/button.tsx'
-import { isComposing } from '../../ui/keys.ts'
+import { commandLetter, isComposing } from '../../ui/keys.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import type { BarGrid } from './grid-bar.tsx'
 import type { Query } from './use-search.ts'
@@ -20,8 +20,15 @@ export function FindBar({ onClose, ...grid }: BarGrid & { readonly onClose: () =
   const [query, setQuery] = useState<Query>({ text: '', form: 'any', steps: 0 })
   const { text, form } = query
   const step = (by: number): void => setQuery({ ...query, steps: query.steps + by })
+  const stepByKey = (event: KeyboardEvent): void => {
+    const isEnterInInput = event.key === 'Enter' && event.target instanceof HTMLInputElement
+    const asksForNext = isEnterInInput || event.key === 'F3' || commandLetter(event) === 'g'
+    if (!asksForNext || isComposing(event.nativeEvent)) return
+    event.preventDefault()
+    step(event.shiftKey ? -1 : 1)
+  }
   return (
-    <div role="search" aria-label="Find in the frame">
+    <div role="search" aria-label="Find in the frame" onKeyDown={stepByKey}>
       <label className="grid-bar-field">
         Find
         <input
@@ -31,11 +38,6 @@ export function FindBar({ onClose, ...grid }: BarGrid & { readonly onClose: () =
           autoComplete="off"
           autoCapitalize="off"
           onChange={(event) => setQuery({ text: event.target.value, form, steps: 0 })}
-          onKeyDown={(event) => {
-            if ((event.key !== 'Enter' && event.key !== 'F3') || isComposing(event.nativeEvent)) return
-            event.preventDefault()
-            step(event.shiftKey ? -1 : 1)
-          }}
         />
       </label>
       <label>

@@ -9,6 +9,7 @@ import type { GridCursor } from './grid-cursor.ts'
 import { bufferKeys } from '../../ui/input-buffer.ts'
 import { LoadFailure } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
+import { useClipboardEvent } from '../../ui/use-clipboard-event.ts'
 import { copyFromGrid, pasteIntoGrid } from './grid-clipboard.ts'
 import { GridEditor } from './grid-editor.ts'
 import { activeGrid } from './grid-status.tsx'
@@ -55,30 +56,23 @@ export function MarksAndKeys({ cursor, scroller, length, offsetAt, show, onReady
     if (element) selectByPointer(element, editor, (event) => byteAt(event), listening.signal)
     return () => listening.abort()
   }, [editor])
+  useClipboardEvent(scroller, 'copy', (event) => {
+    if (event.clipboardData && copyFromGrid(editor, event.clipboardData)) event.preventDefault()
+  })
+  useClipboardEvent(scroller, 'paste', (event) => {
+    const text = event.clipboardData?.getData('text/plain') ?? ''
+    // Until the user has clicked a byte or selected a field, a paste is meant for the page.
+    const isChosen = selectionStore.getState().selected?.document === editor.shown.document.id
+    if (text.trim() === '' || (cursor.getState().caret === null && !isChosen)) return
+    event.preventDefault()
+    // Keys that are typed while the paste is parsed belong after its bytes, so they wait.
+    bufferKeys(pasteIntoGrid(editor, text).catch(reportFailure))
+  })
   useEffect(() => {
     onReady(editor)
-    const { element } = editor.getView()
-    const onCopy = (event: ClipboardEvent): void => {
-      if (event.clipboardData && copyFromGrid(editor, event.clipboardData)) event.preventDefault()
-    }
-    const onPaste = (event: ClipboardEvent): void => {
-      const text = event.clipboardData?.getData('text/plain') ?? ''
-      // Until the user has clicked a byte or selected a field, a paste is meant for the page.
-      const isChosen = selectionStore.getState().selected?.document === editor.shown.document.id
-      if (text.trim() === '' || (cursor.getState().caret === null && !isChosen)) return
-      event.preventDefault()
-      // Keys that are typed while the paste is parsed belong after its bytes, so they wait.
-      bufferKeys(pasteIntoGrid(editor, text).catch(reportFailure))
-    }
-    element?.addEventListener('copy', onCopy)
-    element?.addEventListener('paste', onPaste)
-    if (editor.writer) element?.setAttribute('aria-description', KEYS)
-    return () => {
-      onReady(null)
-      element?.removeEventListener('copy', onCopy)
-      element?.removeEventListener('paste', onPaste)
-    }
-  }, [editor, onReady, cursor])
+    if (editor.writer) editor.getView().element?.setAttribute('aria-description', KEYS)
+    return () => onReady(null)
+  }, [editor, onReady])
   const { focused } = useStore(cursor)
   useEffect(() => {
     if (focused) activeGrid.setState({ editor })

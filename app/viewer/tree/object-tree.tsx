@@ -30,6 +30,7 @@ import { offsetDigits } from '../grid/columns.ts'
 import { SteadyRow } from '../steady-row.tsx'
 import { ALL_CLOSED, ALL_OPEN } from './expansion.ts'
 import type { FlatTree } from './flat-tree.ts'
+import { useClipboardEvent } from '../../ui/use-clipboard-event.ts'
 import { usePrinting } from '../../ui/use-printing.ts'
 import { type SelectedValue, useTypeToEdit } from '../editors/type-to-edit.ts'
 import { TableLine } from './table-line.tsx'
@@ -222,6 +223,7 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
     )
   }
 
+  useClipboardEvent(element, 'paste', (event) => flat.length > 0 && treePaste(event, flat, active, commands))
   return (
     <TreeCommandsProvider value={commands}>
       <EditorHostProvider value={commands}>
@@ -233,6 +235,7 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
           data-size-digits={String(maxLength).length}
           data-name-width={columns.name}
           data-type-width={columns.type}
+          data-too-narrow={columns.isTooNarrow || undefined}
           {...columns.handlers}
         >
           <TreeHead flat={flat} marks={marks} selected={selected} tree={element} />
@@ -260,7 +263,8 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
             onBlur={({ currentTarget, relatedTarget }) => {
               if (relatedTarget && !currentTarget.contains(relatedTarget)) finishElement(bytes.document)
             }}
-            onPaste={(event) => flat.length > 0 && treePaste(event, flat, active, commands)}
+            // Firefox follows the key that has opened a row's menu with this event, even before that menu has loaded.
+            onContextMenu={(event) => popup && event.target === event.currentTarget && event.preventDefault()}
             onMouseLeave={() => selectionStore.getState().hover(bytes.document.id, null)}
           >
             {isVirtual ? (

@@ -1,5 +1,5 @@
 /** The keyboard of a tree, as desktop trees have it, and the keys that edit. */
-import type { ClipboardEvent, KeyboardEvent } from 'react'
+import type { KeyboardEvent } from 'react'
 import { READ_ONLY_NOTE } from '../../document/shown-bytes.ts'
 import { commandLetter, isCharacter } from '../../ui/keys.ts'
 import { warn, say } from '../../ui/messages.ts'
@@ -98,9 +98,9 @@ function actionOf(
 
 /** Pastes into the selected value, or adds the elements of a JSON array to the active list. Other text is left to the page. */
 export function treePaste(event: ClipboardEvent, flat: FlatTree, active: number, commands: TreeCommands): void {
-  if (pasteIntoSelection(event.nativeEvent)) return
-  const text = event.clipboardData.getData('text/plain').trim()
-  if ((event.target as Element).closest('input, textarea') || !/^(\[\s*[[{"\dtfn\]-]|\{\s*["}])/.test(text)) return
+  if (pasteIntoSelection(event)) return
+  const text = event.clipboardData?.getData('text/plain').trim() ?? ''
+  if (!/^(\[\s*[[{"\dtfn\]-]|\{\s*["}])/.test(text)) return
   const isList = listOf(flat, active) !== undefined || /\]$/.test(flat.path(active))
   if (!isList) return
   event.preventDefault()
