@@ -17,6 +17,7 @@ const START_TIMEOUT_MS = 120_000
 /** Marionette's name of each command, and its HTTP path. */
 const COMMANDS = {
   Navigate: 'url',
+  Refresh: 'refresh',
   ExecuteScript: 'execute/sync',
   PerformActions: 'actions',
   SetWindowRect: 'window/rect',

@@ -12,6 +12,7 @@ export const KEY = {
   home: '\uE011',
   shift: '\uE008',
   tab: '\uE004',
+  up: '\uE013',
 }
 
 interface Point {
@@ -19,11 +20,15 @@ interface Point {
   readonly y: number
 }
 
+type Locate = () => Promise<Point | null>
+
+export const MIDDLE_BUTTON = 1
+
 export class Page {
-  constructor(
-    private readonly send: Send,
-    private readonly site: string,
-  ) {}
+  /** The base of relative URLs. */
+  site: string | undefined
+
+  constructor(private readonly send: Send) {}
 
   /** Runs a function in the page. It can use only its arguments. */
   evaluate<A extends unknown[], R>(run: (...args: A) => R, ...args: A): Promise<Awaited<R>> {
@@ -35,6 +40,15 @@ export class Page {
   async goto(url: string): Promise<void> {
     await this.send('Navigate', { url: 'about:blank' })
     await this.send('Navigate', { url: new URL(url, this.site).href })
+    await this.waitUntilReady()
+  }
+
+  async reload(): Promise<void> {
+    await this.send('Refresh', {})
+    await this.waitUntilReady()
+  }
+
+  private async waitUntilReady(): Promise<void> {
     await this.evaluate(() => {
       const record = (error: unknown) => (document.documentElement.dataset.error = String(error))
       window.addEventListener('error', ({ message }) => record(message))
@@ -62,7 +76,7 @@ export class Page {
   }
 
   /** Clicks the first match that contains `text`, once nothing covers it. */
-  click(selector: string, text = ''): Promise<void> {
+  click(selector: string, text = '', button = 0): Promise<void> {
     const locate = (selector: string, text: string): Point | null => {
       const element = [...document.querySelectorAll(selector)].find((e) => e.textContent.includes(text))
       if (!element || element.matches(':disabled')) return null
@@ -71,11 +85,28 @@ export class Page {
       const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
       return element.contains(document.elementFromPoint(x, y)) ? { x, y } : null
     }
-    return this.clickAt(() => this.evaluate(locate, selector, text), `${selector} ${text}`)
+    return this.clickAt(() => this.evaluate(locate, selector, text), `${selector} ${text}`, button)
   }
 
-  /** Clicks a point once it is the same in two successive frames. */
-  async clickAt(locate: () => Promise<Point | null>, message: string): Promise<void> {
+  async clickAt(locate: Locate, message: string, button = 0): Promise<void> {
+    await this.perform('pointer', [
+      await this.aim(locate, message),
+      { type: 'pointerDown', button },
+      { type: 'pointerUp', button },
+    ])
+  }
+
+  async drag(from: Locate, to: Locate): Promise<void> {
+    await this.perform('pointer', [
+      await this.aim(from, 'start of the drag'),
+      { type: 'pointerDown', button: 0 },
+      await this.aim(to, 'end of the drag'),
+      { type: 'pointerUp', button: 0 },
+    ])
+  }
+
+  /** The move to a point, once that is the same in two successive frames. */
+  private async aim(locate: Locate, message: string): Promise<object> {
     let point: Point | null = null
     const isStable = async (): Promise<boolean> => {
       const before = await locate()
@@ -84,11 +115,7 @@ export class Page {
       return point !== null && point.x === before?.x && point.y === before.y
     }
     await expect.poll(isStable, { message }).toBe(true)
-    await this.perform('pointer', [
-      { type: 'pointerMove', x: Math.round(point!.x), y: Math.round(point!.y), duration: 0 },
-      { type: 'pointerDown', button: 0 },
-      { type: 'pointerUp', button: 0 },
-    ])
+    return { type: 'pointerMove', x: Math.round(point!.x), y: Math.round(point!.y), duration: 0 }
   }
 
   /** Presses keys together. */
@@ -101,6 +128,24 @@ export class Page {
 
   async type(text: string): Promise<void> {
     for (const key of text) await this.press(key)
+  }
+
+  /** Copies a text by key, from a box that is there only meanwhile. The focus returns. */
+  async copy(text: string): Promise<void> {
+    await this.evaluate((value) => {
+      const focused = document.activeElement as HTMLElement
+      const box = Object.assign(document.createElement('textarea'), { value, id: 'copied' })
+      box.style.cssText = 'position: fixed; top: 0'
+      box.addEventListener('keyup', () => {
+        box.remove()
+        focused.focus()
+      })
+      document.body.append(box)
+      box.focus()
+      box.select()
+    }, text)
+    await this.press(KEY.control, 'c')
+    await expect.poll(() => this.evaluate(() => document.getElementById('copied') === null)).toBe(true)
   }
 
   async chooseFile(path: string): Promise<void> {
