@@ -67,7 +67,8 @@ describe.each(['Firefox', 'WebKit'] as const)('%s', (name) => {
     await expect.poll(readHex).toMatch(/000161000162$/)
   })
 
-  test('a middle click on a tab changes no value', async () => {
+  // WebKit's driver never releases the middle button, which would spoil all later clicks.
+  test.runIf(name === 'Firefox')('a middle click on a tab changes no value', async () => {
     await page.goto('api/Heartbeat/?v=0')
     await page.click('[data-path="header.correlationId"] .row-name')
     await page.type('7')

@@ -98,7 +98,14 @@ for (const ending of ['a key', 'a move of the pointer'])
     await expectValue(page, 'request', 'body.TopicData', '2 ')
     if (ending === 'a key') await page.keyboard.type('a')
     else await topics.locator('.row-name').hover()
-    const listWrapped = (names: Element[]) => names.filter((one) => one.clientHeight > 30).map((one) => one.textContent)
+    const listWrapped = (names: Element[]) =>
+      names
+        .filter((one) => {
+          const text = new Range()
+          text.selectNodeContents(one)
+          return text.getBoundingClientRect().height > 30
+        })
+        .map((one) => one.textContent)
     await expect(page.locator('[data-too-narrow]')).toHaveCount(0)
     expect(await page.locator('.pane.is-current .row-name').evaluateAll(listWrapped)).toEqual([])
   })
