@@ -1,16 +1,90 @@
-/** Lets an API's name in the text decide among the ways in which bytes decode cleanly. It makes nothing certain. */
+/**
+ * Lets an API's name in the text decide among the ways in which bytes decode cleanly. With a side and a version, it also
+ * names bytes that have one mistake. It makes nothing certain.
+ */
+import { type FrameSpec, hasHeader, hasSize, headerStart, sameSpec } from '../../frame/frame-spec.ts'
 import type { ApiHint } from '../../input/parsed-input.ts'
-import { rankOf } from '../score/candidate-scores.ts'
-import { type Candidate, candidatesFor } from './candidates.ts'
+import { getApi } from '../../catalog/apis.ts'
+import { BATCH_HYPOTHESES } from '../cause/try-attempts.ts'
+import { surplusBytes, wrongSize } from '../hypotheses/size.ts'
+import { misplacedThrottleTime } from '../hypotheses/throttle-time.ts'
 import { Meter } from '../meter.ts'
-import type { Chosen } from './possible-specs.ts'
-import type { Recognised } from './recognise.ts'
-import { sameSpec } from '../../frame/frame-spec.ts'
-import { CLEAR_LEAD } from '../weights.ts'
+import { netScore, searchRepairs } from '../repair/search.ts'
+import { byRank, priorOf, rankOf } from '../score/candidate-scores.ts'
+import { scoreRepaired } from '../score/repaired-specs.ts'
+import { CLEAN_BONUS, CLEAR_LEAD, MAX_COMMON_COST } from '../weights.ts'
+import { type Candidate, candidatesFor } from './candidates.ts'
+import { allowed, type Chosen, matchSize, requestAt } from './possible-specs.ts'
+import { MAX_FRAGMENT_BYTES, type Recognised } from './recognise.ts'
+
+/**
+ * How far another reading must outrank the named message with its mistake, in the points of `weights.ts`. So against a
+ * clean one, the name pays for a common mistake and no more: names go stale when tests are copied.
+ */
+const NAME_BONUS = CLEAN_BONUS + MAX_COMMON_COST
+
+/** `value` is the reading of the bytes as a key or value. The nearest name comes first in `hints`. */
+export function readAsHinted(
+  bytes: Uint8Array,
+  hints: readonly ApiHint[],
+  chosen: Chosen,
+  value: Candidate | undefined,
+): Candidate | undefined {
+  const [nearest] = hints
+  if (!nearest || chosen.apiKey !== undefined) return undefined
+  const sound = readAsSound(bytes, hints, chosen)
+  const isAsNamed = sound?.spec.apiKey === nearest.apiKey && sound.spec.version === nearest.version
+  if (bytes.length <= MAX_FRAGMENT_BYTES || (isAsNamed && sound.score >= 0)) return sound
+  const broken = readAsBroken(bytes, nearest, chosen)
+  if (!broken || (sound && (sameSpec(sound.spec, broken.spec) || rankOf(sound) >= broken.score))) return sound
+  const fitting = candidatesFor(bytes, chosen, new Meter(), [], false).filter(hasSoundFields)
+  // The named message is among them if it has only a wrong size, an early end or odd values.
+  const named = fitting.find(({ spec }) => sameSpec(spec, broken.spec)) ?? broken
+  const rivals = value ? [value, ...fitting] : fitting
+  const score = Math.max(named.score, broken.score)
+  const isStale = rivals.some((rival) => rankOf(rival) >= score + NAME_BONUS)
+  return isStale ? sound : { ...named, score }
+}
+
+const hasSoundFields = ({ clean, nearly }: Candidate): boolean => clean || nearly === true
+
+/** Enough for a rare mistake and an odd value. Any bytes of about the right length fit a body of numbers with less. */
+const MIN_BROKEN_SCORE = -36
+const LAYOUTS = ['size+header+body', 'header+body', 'body'] as const
+/** The mistakes that are not in the encoding of a field. */
+const OTHER_MISTAKES = [wrongSize, misplacedThrottleTime, surplusBytes, ...BATCH_HYPOTHESES]
+
+/** The layout of the named message that one mistake explains best. Its values may be odd, as those of tests are. */
+function readAsBroken(bytes: Uint8Array, { apiKey, side, version }: ApiHint, chosen: Chosen): Candidate | undefined {
+  const { lo, hi } = getApi(apiKey)!.versions
+  if (side === undefined || version === undefined || version < lo || version > hi) return undefined
+  const meter = new Meter()
+  const context = { bytes, meter, sizeMatch: matchSize(bytes) }
+  const limits = {
+    maxSteps: meter.searchSteps(bytes.length),
+    maxMistakes: 1,
+    maxCost: Infinity,
+    maxPenalty: Infinity,
+  } as const
+  const hasOtherHeader = (spec: FrameSpec): boolean => {
+    const header = requestAt(bytes, headerStart(spec))
+    return side === 'request' && hasHeader(spec) && (header?.apiKey !== apiKey || header.version !== version)
+  }
+  return LAYOUTS.map((format): FrameSpec => ({ format, side, apiKey, version }))
+    .filter(
+      (spec) => allowed(spec, chosen) && !hasOtherHeader(spec) && !(hasSize(spec) && context.sizeMatch === 'none'),
+    )
+    .map((spec): Candidate => {
+      const repairs = searchRepairs(bytes, spec, limits).walks.slice(0, 1).map(netScore)
+      const score = Math.max(...repairs, scoreRepaired(bytes, spec, meter, OTHER_MISTAKES).score)
+      return { spec, clean: false, score: score + priorOf(context, spec) }
+    })
+    .filter(({ score }) => score > MIN_BROKEN_SCORE)
+    .sort(byRank)[0]
+}
 
 /** The best clean reading of all bytes as the first of the named APIs that has one. */
-export function readAsHinted(bytes: Uint8Array, hints: readonly ApiHint[], chosen: Chosen): Candidate | undefined {
-  if (chosen.apiKey !== undefined) return undefined
+function readAsSound(bytes: Uint8Array, hints: readonly ApiHint[], chosen: Chosen): Candidate | undefined {
   for (const { apiKey, side, version } of hints) {
     const candidates = candidatesFor(bytes, { ...chosen, apiKey }, new Meter(), [], false)
     const clean = candidates.filter((one) => one.clean && !one.isAbsurd)
@@ -22,7 +96,7 @@ export function readAsHinted(bytes: Uint8Array, hints: readonly ApiHint[], chose
   return undefined
 }
 
-/** Whether the bytes alone show that they are something other than a clean reading that their context suggests. */
+/** Whether the bytes alone show that they are something other than a reading that their context suggests. */
 export function isClearlyOther({ sure, foreign, candidates: [best] }: Recognised, suggested: Candidate): boolean {
   if (foreign !== undefined || (sure && !best)) return true
   if (!best || best.spec.apiKey === suggested.spec.apiKey) return best?.named === true

@@ -98,7 +98,7 @@ function asStated(bytes: Uint8Array, chosen: Chosen): Recognised | undefined {
 }
 
 /** So few bytes fit dozens of structures. */
-const MAX_FRAGMENT_BYTES = 4
+export const MAX_FRAGMENT_BYTES = 4
 const INTEGER_FORMATS: Readonly<Record<number, FrameSpec['format']>> = {
   1: 'reading:int8',
   2: 'reading:int16',

@@ -54,7 +54,7 @@ export interface ChunkPart extends SplitPiece {
   readonly value: Candidate | undefined
   /** Its readings as the start of a response, if they beat all others. */
   readonly responseStarts?: readonly Candidate[]
-  /** Its clean reading as an API that the text names. */
+  /** Its reading as an API that the text names. */
   readonly hinted?: Candidate | undefined
 }
 
@@ -73,7 +73,7 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
     // What was sent over a connection is no key or value, and neither is a request with a client id.
     const mayBeValue = isOpen && !whole && direction === undefined && !connection && !startsRequest(bytes)
     const value = mayBeValue ? readAsValue(bytes, schemas) : undefined
-    const hinted = startsRequest(bytes) ? undefined : readAsHinted(bytes, apiHints, chosen)
+    const hinted = startsRequest(bytes) ? undefined : readAsHinted(bytes, apiHints, chosen, value)
     const asked = previous && !connection ? askedBy(previous) : undefined
     const isUnsizedResponse = asked !== undefined && findUnsizedLayout(bytes, asked) !== undefined
     const isOneMessage = isUnsizedResponse || (hinted !== undefined && !areFrames(bytes))

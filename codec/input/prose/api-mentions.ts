@@ -62,9 +62,12 @@ export function findApiNames(text: string): ApiMention[] {
       if (longer) [named, last] = [longer, i]
     }
     if (!named) continue
-    const version = findVersion(words.slice(last + 1, last + 5), words[last]!.end)
+    const following = words.slice(last + 1, last + 5)
+    const version = findVersion(following, words[last]!.end)
+    const side = named.side ?? (version === undefined ? undefined : findSideAfterVersion(text, following))
     mentions.push({
       ...named,
+      ...(side && { side }),
       start: words[at]!.start,
       end: words[last]!.end,
       ...(version !== undefined && { version }),
@@ -87,6 +90,13 @@ function findVersion(following: readonly Word[], nameEnd: number): number | unde
     return undefined
   const version = ['v', 'version'].includes(label.text) ? Number(number.text) : NaN
   return version < 1000 ? version : undefined
+}
+
+/** As in `fetchV12Response`. In a sentence, "my Fetch v12 request" stands above its response as often. */
+function findSideAfterVersion(text: string, [, number, word]: readonly Word[]): Side | undefined {
+  if (!number || !word || !areJoined(text, number, word)) return undefined
+  const side = SIDE_WORDS.get(word.text)
+  return side === 'request' && text[number.end] === ' ' ? undefined : side
 }
 
 const MAX_SEARCHED_LENGTH = 1 << 16
