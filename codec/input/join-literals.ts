@@ -148,6 +148,12 @@ class Sequence<T extends Literal> {
   }
 }
 
+const RECORD_LABEL = /(?<!api.?)(key|value)\W+(?:b|byte|0x)?\W*$/i
+
+/** The part of a record that the words before some bytes name. No message begins with one. */
+export const findRecordPart = (words: string): string | undefined =>
+  RECORD_LABEL.exec(words.slice(-40))?.[1]!.toLowerCase()
+
 /** What is between two elements of a list in source code: no sentence, but a comma or an operator. */
 const SIBLING_GAP = /^(?!.*[A-Za-z] +[A-Za-z]+ +[A-Za-z]).*[,+;]/s
 const MIN_FIELDS = 3

@@ -2,8 +2,8 @@
  * Reads bytes in one form: dumps, literals, hex and base64. The text first loses labels, quotation marks, comments and line numbers.
  * Each such cleanup is only a candidate, and a proven reading of the text as it is beats it.
  */
-import { readAfter, readAround, readChanged } from './changed-text.ts'
-import { extentOf } from './claims.ts'
+import { applyTextChanges, readAfter, readAround, readChanged } from './changed-text.ts'
+import { byStart, extentOf, subtract, sumLengths } from './claims.ts'
 import { CLEANUP_STEPS, FIRST_STEPS } from './cleanup.ts'
 import { DUMP_FORMS } from './dumps/hex-dump.ts'
 import { findInexactRows } from './dumps/inexact-rows.ts'
@@ -18,6 +18,7 @@ import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } f
 import { isProven } from './proof.ts'
 import { noBytesIn } from './prose/no-bytes.ts'
 import { challenge, chooseReading, isSettled, isWhollyProven } from './rank-readings.ts'
+import { findSentenceNumbers } from './sentence-numbers.ts'
 import { prependSize } from './size-apart.ts'
 import type { SourceText } from './source-text.ts'
 
@@ -44,8 +45,28 @@ const FORMS_WITH_COMMENTS: readonly InputForm[] = [
 ]
 
 export function readBytes(pasted: SourceText, options: ByteOptions): Parsed {
-  const found = readAfter(FIRST_STEPS, pasted, (source) => parseLabelled(source, options))
+  const found = readAfter(FIRST_STEPS, pasted, (source) => parseAmongSentences(source, options))
   return isInputProblem(found) ? found : withGuesses(found)
+}
+
+/** Where the number of a sentence was read or was in the way, the text is read again with words in place of its numbers. */
+function parseAmongSentences(source: SourceText, options: ByteOptions): Parsed {
+  const asPasted = parseLabelled(source, options)
+  const mayHaveWords = isInputProblem(asPasted) || asPasted.form !== 'hex' || asPasted.skipped.length > 0
+  const numbers = mayHaveWords ? findSentenceNumbers(source) : []
+  const unread = isInputProblem(asPasted) ? [] : subtract(numbers, asPasted.chunks.map(extentOf).sort(byStart))
+  if (sumLengths(unread) === sumLengths(numbers)) return asPasted
+  const words = numbers.map(({ start, line }) => {
+    const end = source.lineEnd(line)
+    return {
+      start,
+      end,
+      by: source.text.slice(start, end).replace(/^\d+|\b[1-9]\d*\b/g, ({ length }) => 'n'.repeat(length)),
+    }
+  })
+  const masked = readChanged(source, applyTextChanges(source.text, words), (text) => parseLabelled(text, options))
+  // Inside a string of several lines, the word is read as the number was.
+  return isInputProblem(masked) || byteCount(masked) === byteCount(asPasted) ? asPasted : masked
 }
 
 function parseLabelled(source: SourceText, options: ByteOptions): Parsed {

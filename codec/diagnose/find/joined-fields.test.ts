@@ -197,6 +197,74 @@ it.each([
   expect(read(toText(fields))).toContain(hexOf(fields))
 })
 
+describe('a quoted string behind hex', () => {
+  const HEADER = ['0003', '0001', '00000007', '0004', 'kiln']
+  const metadata = (length: string, name: string, count: number, note: string, sizeError = 0) => {
+    const topics = Array.from({ length: count }, () => [length, name]).flat()
+    const fields = withSize([...HEADER, int32(count), ...topics], sizeError)
+    const lines = fields.map((field, i) => (isName(field) ? ` "${field}"` : `\n${spaced(field)}${i === 6 ? note : ''}`))
+    return { text: lines.join(''), hex: hexOf(fields) }
+  }
+
+  it.each([
+    ['counts UTF-8 bytes', '0007', 'домs'],
+    ['is little-endian', '0600', 'orders'],
+    ['counts four more', '000a', 'orders'],
+    ['is a zigzag varint', '0a', 'hello'],
+    ['is a varint of two bytes', 'c901', 'x'.repeat(200)],
+  ])('is a field if the size then fits, with a length that %s', (_, length, name) => {
+    const { text, hex } = metadata(length, name, 3, ' count')
+    expect(read(text)).toEqual([hex])
+    expect(read(`${text}\n${text}\n`.replaceAll('\n', '\r\n')).join('')).toBe(hex + hex)
+  })
+
+  it.each([1, 3, 500])('is a field %i times, beside a note in quotes', { tags: 'slow' }, (count) => {
+    const { text, hex } = metadata('0007', 'домs', count, ' "topic count"')
+    expect(read(text)).toEqual([hex])
+  })
+
+  it('stays a note if it is only as long as the error of the size', () => {
+    const { text, hex } = metadata('0005', 'tiles', 1, ' "many"', 4)
+    expect(read(text)).toEqual([hex])
+  })
+
+  it('stays a note behind its own bytes, also if they would fill a truncated frame', () => {
+    const { text } = metadata('0005', 'tiles', 1, ' count', 5)
+    expect(read(text.replace('"tiles"', `${spaced('tiles')} "tiles"`)).join('')).not.toContain(
+      hexOf(['tiles', 'tiles']),
+    )
+  })
+
+  it('is a field if the correlation id is the size of the other fields', () => {
+    const lines = ['0000001f', '0000000c', '00000000', '00000001', '0700 "glazers"', '00000001', '00000000', '0000']
+    const text = lines.map((line) => `${line.padEnd(14)} note`).join('\n')
+    expect(read(text)).toEqual([hexOf(lines.join(' ').replaceAll('"', '').split(' '))])
+  })
+})
+
+describe.each(['00000000', '00000001', '00000007'])('the key %s and its value', (key) => {
+  const value = '000000000009'
+  it.each([
+    `got key=b'${escaped(key)}' value=b'${escaped(value)}'`,
+    `Key: []byte{${decimal(key)}}, Value: []byte{${decimal(value)}}`,
+    `key=${spaced(key)} value=${spaced(value)}`,
+  ])('are two things in %s', (line) => {
+    expect(read(line)).toEqual([key, value])
+    expect(read(`${line}\r\n`.repeat(3))).toEqual([key, value, key, value, key, value])
+  })
+})
+
+it('joins zeros that read as empty fields only if a name, a request or other values support that', () => {
+  const fields = ['00001234', '0000', '00000000']
+  const text = write(fields, NOTATIONS.notes!)
+  expect(read(text)).not.toContain(hexOf(fields))
+  expect(read(`ListGroups response${text}`)).toEqual([hexOf(fields)])
+  expect(read(`${hexOf(withSize(['0010000000001234', '0004', 'kiln'], 0))}\n${text}`)).toContain(hexOf(fields))
+  const withError = fields.with(1, '0023')
+  expect(read(write(withError, NOTATIONS.notes!))).toEqual([hexOf(withError)])
+  expect(read(`(b'${escaped('00000000')}', b'${escaped('000000000009')}')`)).toHaveLength(2)
+})
+
 describe('leaves alone', () => {
   const python = write(BROKEN, NOTATIONS.python!)
   const variables = (...fields: string[]): string => write(fields, NOTATIONS.variables!)

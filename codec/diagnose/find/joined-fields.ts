@@ -4,15 +4,18 @@
  * first fix.
  */
 import { concat, sameBytes, spliced } from '../../bytes/byte-arrays.ts'
+import { int32At } from '../../bytes/numbers.ts'
 import { bareSpec, type FrameSpec, hasHeader, isFrame } from '../../frame/frame-spec.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import { withApiHints } from '../../input/api-hints.ts'
 import { type FieldBlock, findFieldBlocks, joinFields, replaceBlock } from '../../input/by-field/field-blocks.ts'
-import type { FieldLine } from '../../input/by-field/field-line.ts'
+import { bytesOf, type FieldLine } from '../../input/by-field/field-line.ts'
+import { listMixedChoices, withAllStrings, withChosenStrings } from '../../input/by-field/quoted-fields.ts'
 import { extentOf, itemsOf, overlap, subtract } from '../../input/claims.ts'
 import { hasDumpShape } from '../../input/dumps/dump-shape.ts'
 import { DUMP_FORMS } from '../../input/dumps/hex-dump.ts'
 import { Skips } from '../../input/form-reader.ts'
+import { findRecordPart } from '../../input/join-literals.ts'
 import { type InputChunk, type InputProblem, isInputProblem, type ParsedInput } from '../../input/parsed-input.ts'
 import { readPlain } from '../../input/plain/plain-first.ts'
 import { isProven, MIN_FRAME_BYTES, resemblesFrame } from '../../input/proof.ts'
@@ -56,23 +59,49 @@ function readNothing(source: SourceText): ParsedInput {
 interface Fit {
   readonly spec: FrameSpec
   readonly isPlausible: boolean
+  /** After the fix, if it needs one. */
+  readonly layout: Layout
+  /** Whether the request before it or a name in the text leads to this API. */
+  readonly isExpected: boolean
   readonly sure: boolean
   readonly mistake: 'none' | 'size' | 'other'
 }
 
 class Joiner {
   #trials = 0
+  #stringTrials = 0
 
   constructor(readonly source: SourceText) {}
 
-  join(input: ParsedInput, block: FieldBlock): ParsedInput {
+  join(input: ParsedInput, guessed: FieldBlock): ParsedInput {
+    const previous = input.chunks.findLast((chunk) => extentOf(chunk).end <= guessed.start)
+    const paragraphs = withChosenStrings(guessed.paragraphs, (lines) => this.#chooseStrings(lines, previous))
+    const block = { ...guessed, paragraphs }
     const rivals = input.chunks.filter((chunk) => overlap(extentOf(chunk), block))
     if (this.#isSettled(input, block, rivals)) return input
-    const previous = input.chunks.findLast((chunk) => extentOf(chunk).end <= block.start)
     const whole = this.#asMessage(block.paragraphs.flat(), rivals, previous)
     const chunks = whole ? [whole] : this.#divide(block.paragraphs, rivals, previous)
     const isNew = chunks?.some(({ bytes }) => !rivals.some((rival) => sameBytes(rival.bytes, bytes)))
     return chunks && isNew === true ? replaceBlock(this.source, input, block, chunks) : input
+  }
+
+  /** The size decides which quoted strings are fields. If that takes only some of them, a schema must agree. */
+  #chooseStrings(guess: readonly FieldLine[], previous: InputChunk | undefined): readonly FieldLine[] | undefined {
+    const fitOf = (lines: readonly FieldLine[]): Fit | undefined =>
+      ++this.#stringTrials > MAX_TRIALS
+        ? undefined
+        : findFit(this.#withHints(joinFields(this.source, lines), previous), previous)
+    const all = withAllStrings(guess)
+    const fitsAll = isProven(bytesOf(all))
+    const choices = fitsAll ? [all] : this.#stringTrials < MAX_TRIALS ? listMixedChoices(guess) : []
+    const tried = choices.map((lines) => ({ lines, fit: fitOf(lines) }))
+    const sound = tried.find(({ fit }) => fit?.mistake === 'none')
+    if (sound) return sound.lines
+    const [broken, ...others] = tried.filter(({ fit }) => fitsAll || fit !== undefined)
+    if (!broken || others.length > 0) return undefined
+    // A note can be as long as the error of a size, such as "tags" where the size counts itself.
+    const mayBeChance = !broken.fit || !fitsAll || countsItself(bytesOf(guess))
+    return mayBeChance && fitOf(guess)?.mistake === 'size' ? undefined : broken.lines
   }
 
   /** Whether the readers know more about these lines, or have left nothing to join. */
@@ -127,7 +156,10 @@ class Joiner {
     // The readers know more ways to write a whole message on one line.
     const isRead = lines.length === 1 && rivals.length === 1 && rivals[0]!.bytes.length >= bytes.length
     if (isRead && extentOf(rivals[0]!).end <= this.source.lineEnd(lines[0]!.line)) return rivals[0]
-    const proven = rivals.find(
+    // Without the strings, a correlation id can be the size of the other fields.
+    const hasSizedStrings = areFrames(bytes) && lines.some(({ quoted, sink }) => sink === quoted?.asField)
+    const contenders = rivals.filter((rival) => !hasSizedStrings || extentOf(rival).start <= extentOf(chunk).start)
+    const proven = contenders.find(
       (rival) => isProvenRival(rival.bytes, bytes, lines.length) || lacksOnlyStray(rival.bytes, lines),
     )
     if (proven && sameBytes(proven.bytes, bytes)) return proven
@@ -142,11 +174,21 @@ class Joiner {
       const isBetter = beatsRival(fit, findFit(proven, previous), mayEndEarly || mayHaveNotes)
       return lines.length >= MIN_FIELDS && isBetter ? chunk : undefined
     }
+    if (!beginWithRequest(bytes) && this.#areKeyAndValue(lines)) return undefined
     if (resemblesFrame(bytes) && hasHeader(fit.spec)) return chunk
     if (!fit.isPlausible || (lines.length < MIN_FIELDS && fit.mistake !== 'none')) return undefined
+    if (!fit.isExpected && fitsOnlyByZeros(fit.layout, lines.length)) return undefined
     const isSound = (rival: InputChunk): boolean => findFit(rival, previous)?.mistake === 'none'
     const areMessages = rivals.length === lines.length && rivals.slice(0, MIN_FIELDS).every(isSound)
     return areMessages ? undefined : chunk
+  }
+
+  #areKeyAndValue(lines: readonly FieldLine[]): boolean {
+    const { source } = this
+    const label = source.text.slice(source.lineStart(lines[0]!.line), lines[0]!.sink.extent.start)
+    const part = findRecordPart(label)
+    const otherPart = part === 'key' ? /value/i : /key/i
+    return part !== undefined && lines.some(({ line }) => otherPart.test(source.line(line)))
   }
 
   #withHints(chunk: InputChunk, previous: InputChunk | undefined): InputChunk {
@@ -155,7 +197,7 @@ class Joiner {
   }
 }
 
-const bytesOf = (lines: readonly FieldLine[]): Uint8Array => concat(lines.map(({ sink }) => sink.view()))
+const countsItself = (bytes: Uint8Array): boolean => int32At(bytes, 0) === bytes.length
 
 const startsWith = (bytes: Uint8Array, start: Uint8Array): boolean => sameBytes(start, bytes.subarray(0, start.length))
 
@@ -204,12 +246,26 @@ function findFit(chunk: InputChunk, previous: InputChunk | undefined): Fit | und
     sure: frame.sure,
     mistake,
     isPlausible: isPlausible(sound),
+    layout: sound,
+    isExpected: frame.partner !== undefined || (chunk.apiHints ?? []).some(({ apiKey }) => apiKey === spec.apiKey),
   })
   if (decodesCleanly(layout)) return fit('none', layout)
   const [first] = diagnose(bytes, spec, { ...frame, spec, layout }).explanations
   if (!first || first.doubt === 'cut') return undefined
   const fixed = decodePlain(spliced(bytes, first.fix?.changes ?? []), first.fixedSpec ?? bareSpec(first))
   return fit(first.code.startsWith('size-') ? 'size' : 'other', fixed)
+}
+
+/** Zeros read as any empty string or array, so no length confirms such a fit. Several numbers on lines of their own do. */
+function fitsOnlyByZeros(layout: Layout, lineCount: number): boolean {
+  const leaves = Array.from({ length: layout.rowCount }, (_, row) => row).filter((row) => layout.isLeaf(row))
+  const hasLength = (row: number): boolean =>
+    /string|bytes/i.test(layout.shape(row).code) || ['count', 'compactCount'].includes(layout.shape(row).role)
+  const isZeros = (row: number): boolean =>
+    layout.bytes.subarray(layout.start(row), layout.end(row)).every((byte) => byte === 0)
+  const sized = leaves.filter(hasLength)
+  const hasNumbers = lineCount >= MIN_FIELDS && leaves.filter((row) => !isZeros(row)).length > 1
+  return sized.length > 0 && sized.every(isZeros) && !hasNumbers
 }
 
 /** Some schemas read any bytes of the right length. */

@@ -10,9 +10,11 @@ import { ByteSink, Skips } from '../form-reader.ts'
 import { splitWhere } from '../join-literals.ts'
 import type { InputChunk, InputForm, ParsedInput } from '../parsed-input.ts'
 import { isProven } from '../proof.ts'
+import { findSentenceNumbers } from '../sentence-numbers.ts'
 import type { SourceText } from '../source-text.ts'
 import { areFrames, hasRequestHeader } from '../whole-frames.ts'
-import { endsInLength, type FieldLine, readFieldLine } from './field-line.ts'
+import { bytesOf, endsInLength, type FieldLine, hasLabel, readFieldLine } from './field-line.ts'
+import { withAllStrings } from './quoted-fields.ts'
 
 /** Whole lines, between which there are only notes. */
 export interface FieldBlock extends Range {
@@ -22,6 +24,7 @@ export interface FieldBlock extends Range {
 
 export function findFieldBlocks(source: SourceText): FieldBlock[] {
   const readings = Array.from({ length: source.lineCount }, (_, line) => readFieldLine(source, line))
+  for (const { line } of findSentenceNumbers(source)) readings[line] = 'note'
   const between = (last: FieldLine, next: FieldLine) => readings.slice(last.line + 1, next.line)
   const lines = readings.filter((reading) => typeof reading !== 'string')
   const runs = splitWhere(lines, (last, next) => between(last, next).includes('opaque'))
@@ -45,8 +48,6 @@ const isRequest = ({ sink }: FieldLine): boolean => areFrames(sink.view()) && ha
 const areApart = (last: FieldLine, next: FieldLine): boolean =>
   next.line > last.line + 1 || isRequest(last) || isRequest(next)
 
-const hasLabel = ({ notation }: FieldLine): boolean => notation === 'labelled-hex'
-
 /** Plain text, or a label and what can be a small decimal number. */
 const mayBeSetting = (line: FieldLine): boolean =>
   line.notation === 'text' || (hasLabel(line) && /^[1-9]\d{1,3}$/.test(hexEncode(line.sink.view())))
@@ -67,7 +68,11 @@ function withoutStrays(source: SourceText, run: readonly FieldLine[]): FieldLine
   const last = lines.findLastIndex(
     (line, i) => !mayBeSetting(line) || (i > 0 && isNextField(source, lines[i - 1]!, line)),
   )
-  return first < 0 ? [] : lines.slice(first, last + 1)
+  if (first < 0) return []
+  const next = lines[last + 1]
+  const isString = next?.line === lines[last]!.line + 1 && (next.notation === 'text' || next.quoted !== undefined)
+  const withNext = lines.slice(first, last + 2)
+  return isString && areFrames(bytesOf(withAllStrings(withNext))) ? withNext : lines.slice(first, last + 1)
 }
 
 /** Whether a string follows its length, or is added in the same way as the field above it. */

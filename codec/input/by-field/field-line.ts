@@ -5,6 +5,7 @@
  *     API key: 00 12                   hex, with a label
  *     out.push(0x06); out.extend(b"tiles")   literals
  */
+import { concat, sameBytes } from '../../bytes/byte-arrays.ts'
 import type { Range } from '../../bytes/range.ts'
 import { ByteSink } from '../form-reader.ts'
 import { Tokens } from '../literals/tokens.ts'
@@ -16,7 +17,13 @@ export interface FieldLine {
   /** `text` is strings without escapes, which can as well be a setting or something to print. */
   readonly notation: 'hex' | 'labelled-hex' | 'literals' | 'text'
   readonly sink: ByteSink
+  /** For hex before a quoted string, the bytes without and with it. `sink` is one of them. */
+  readonly quoted?: { readonly asNote: ByteSink; readonly asField: ByteSink }
 }
+
+export const hasLabel = ({ notation }: FieldLine): boolean => notation === 'labelled-hex'
+
+export const bytesOf = (lines: readonly FieldLine[]): Uint8Array => concat(lines.map(({ sink }) => sink.view()))
 
 /** `note` has no bytes. `opaque` can have some that cannot be read: it computes them, omits them or has a typing error. */
 export type LineReading = FieldLine | 'note' | 'opaque'
@@ -101,12 +108,17 @@ function readRun({ source, line, offset, code }: MaskedLine, run: Range, notatio
   pushGroups(source, { start: offset + run.start, end: offset + end }, sink)
   const rest = code.slice(end)
   if (MORE_BYTES.test(rest)) return 'opaque'
-  // In `00 05 "tiles"` the string is the next field. Behind its own bytes, it is a note.
   const [quoted = '', inner = ''] = /^\s+["'](~+)/.exec(rest) ?? []
+  if (inner === '') return { line, notation, sink }
   const innerEnd = offset + end + quoted.length
-  if (inner !== '' && endsInLength(sink, inner.length))
-    readInner(source, innerEnd - inner.length, innerEnd, sink, 'utf8', 'quoted-string')
-  return { line, notation, sink }
+  const asField = new ByteSink(source)
+  asField.appendSink(sink)
+  readInner(source, innerEnd - inner.length, innerEnd, asField, 'utf8', 'quoted-string')
+  const string = asField.view(sink.length)
+  const spellsItsBytes = sameBytes(sink.view().subarray(-string.length), string)
+  if (spellsItsBytes) return { line, notation, sink }
+  // A guess, for a frame whose size does not decide.
+  return { line, notation, sink: endsInLength(sink, inner.length) ? asField : sink, quoted: { asNote: sink, asField } }
 }
 
 /** A length can be compact, or slightly wrong. After a zero, a short string is a note, as in `00 00 "OK"`. */

@@ -156,7 +156,7 @@ function continuesRun(
   if (start - before.end > 60 || !LINE_BREAK.test(text.slice(before.end, start))) return false
   if (pieces[1]! - pieces[0]! > before.pieces[1]! - before.pieces[0]!) return false
   if (pieces.length > 2) return text[pieces[1]!] === text[before.pieces[1]!]
-  return /^(?:\s*$|[^\w\s](?!\w))/m.test(text.slice(end, end + 20))
+  return /^(?:\s*(?:[\r\n]|$)|[^\w\s](?!\w))/.test(text.slice(end, end + 20))
 }
 
 const DATE_OR_TIME = /^(?:\d{4}-\d\d-\d\d|\d\d-\d\d-\d{4}|\d\d:\d\d:\d\d|[12]\d{7}[-_]\d{6})(?![-:_]?[\da-f])/i
