@@ -46,25 +46,25 @@ const entryBonus = ({ problems }: Layout): { readonly batch: number; readonly me
 
 /** The score of the decoded values alone, without penalties for problems. */
 export function evidence(layout: Layout): number {
-  const { gain, loss } = weighValues(layout)
+  const { gain, loss } = weighValues(layout).all
   return gain - loss
 }
 
 /** The points that the implausible values lose. */
-export const implausibility = (layout: Layout): number => weighValues(layout).loss
+export const implausibility = (layout: Layout): number => weighValues(layout).all.loss
 
 /** Large values of these are less likely, but real: one is a counter and the other random. */
 const ANY_VALUE_FIELDS = new Set(['correlationId', 'SessionId'])
 
 /** Whether the implausible values outweigh the others, as when text is read as numbers. */
 export function hasAbsurdValues(layout: Layout): boolean {
-  const { gain, loss } = weighValues(layout, ANY_VALUE_FIELDS)
+  const { gain, loss } = weighValues(layout).judged
   return loss >= ABSURD_VALUES.minLoss && loss > gain * ABSURD_VALUES.shareOfGain
 }
 
 /** Whether any one value is implausible, however many others make sense. */
 export function hasImplausibleValue(layout: Layout): boolean {
-  return weighValues(layout, ANY_VALUE_FIELDS).hasOddValue || hasCountAsStatus(layout)
+  return weighValues(layout).judged.hasOddValue || hasCountAsStatus(layout)
 }
 
 /**
@@ -77,28 +77,46 @@ const hasCountAsStatus = (layout: Layout): boolean =>
     .some((row) => row >= 0 && [1, 2].includes(Number(layout.value(row))))
 
 /** The points of the plausible values, those against the others, and whether a decoded value is among the others. */
-function weighValues(
-  layout: Layout,
-  ignored?: ReadonlySet<string>,
-): { gain: number; loss: number; hasOddValue: boolean } {
-  let [gain, loss, hasOddValue] = [0, 0, false]
-  const { bytes, tape } = layout
-  const { batch, message } = entryBonus(layout)
+class Points {
+  gain = 0
+  loss = 0
+  hasOddValue = false
+
+  add(points: number, { role }: NodeShape): void {
+    if (points < 0) this.loss -= points
+    else this.gain += points
+    this.hasOddValue ||= points < 0 && role !== 'undecoded'
+  }
+}
+
+/** `judged` leaves out the fields that can have any value. */
+type Weights = Readonly<Record<'all' | 'judged', Points>>
+
+/** A layout is asked several questions, and can have a million rows. */
+const weighed = new WeakMap<Layout, Weights>()
+
+function weighValues(layout: Layout): Weights {
+  const known = weighed.get(layout)
+  if (known) return known
+  const weights = { all: new Points(), judged: new Points() }
+  const { bytes, tape, rowCount } = layout
+  const bonus = entryBonus(layout)
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-  for (let row = 0; row < layout.rowCount; row++) {
+  for (let row = 0; row < rowCount; row++) {
     const shape = tape.shape(row)
-    if (shape.role === 'batch') gain += batch
-    else if (shape.role === 'message') gain += message
-    else if (layout.isLeaf(row) && !ignored?.has(shape.name)) {
-      let points = leafScore(shape, bytes, view, layout.start(row), layout.end(row))
+    let points = 0
+    if (shape.role === 'batch' || shape.role === 'message') points = bonus[shape.role]
+    else if (layout.isLeaf(row)) {
+      points = leafScore(shape, bytes, view, layout.start(row), layout.end(row))
       if (shape.code === 'rawBytes' && layout.subject.kind === 'value')
         points -= unexplained(layout.end(row) - layout.start(row))
-      if (points < 0) loss -= points
-      else gain += points
-      hasOddValue ||= points < 0 && shape.role !== 'undecoded'
     }
+    if (points === 0) continue
+    weights.all.add(points, shape)
+    if (!ANY_VALUE_FIELDS.has(shape.name)) weights.judged.add(points, shape)
   }
-  return { gain, loss, hasOddValue }
+  weighed.set(layout, weights)
+  return weights
 }
 
 /** A layout with many undecoded bytes explains little. */
