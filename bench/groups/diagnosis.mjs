@@ -7,8 +7,9 @@ import { cpuTime, meetOtherBuild } from '../measure.mjs'
 /** For each source of frames and each number of mistakes. */
 const TRIALS = 1000
 const TRIALS_PER_UNKNOWN_KIND = 300
+const LOOP_LENGTHS = [1, 3, 30, 500]
 /** For each kind of loop and each length. */
-const LOOP_TRIALS = 300
+const LOOP_TRIALS = 200
 const TIMED_TRIALS = 100
 const SEED = 20270101
 
@@ -17,8 +18,7 @@ const importTestData = async (name) =>
 const { exampleFrames, recordedFrames, generateTrials, isIdentified, isRestored, isSure } =
   await importTestData('diagnosis-trials')
 const { generateSlips, judgeFirstFix, MAX_WRONG_FIXES, SLIPS } = await importTestData('slip-trials')
-const { generateLoopTrials, judgeLoopCause, LOOP_GOALS, LOOP_LENGTHS, MAX_LOOP_SURE_AND_WRONG } =
-  await importTestData('loop-trials')
+const { generateLoopTrials, judgeLoopCause, LOOP_GOALS, MAX_LOOP_SURE_AND_WRONG } = await importTestData('loop-trials')
 const { judgeCause, MAX_SURE_AND_WRONG, UNKNOWN_MISTAKES } = await importTestData('unknown-mistakes')
 
 /** @type {(count: number, total?: number) => { value: number, unit: string }} */

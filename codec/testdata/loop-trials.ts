@@ -24,7 +24,6 @@ export interface LoopTrial extends Trial {
   readonly field: string
 }
 
-export const LOOP_LENGTHS = [1, 3, 30, 500]
 /** The share in percent of first causes that must be right. */
 export const LOOP_GOALS: Record<Loop, number> = { element: 75, record: 80, batch: 70 }
 export const MAX_LOOP_SURE_AND_WRONG = 2
