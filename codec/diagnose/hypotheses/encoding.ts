@@ -72,6 +72,8 @@ export function* wrongEncoding(probe: Probe): Iterable<FixAttempt> {
     maxSteps: meter.searchSteps(bytes.length),
     maxMistakes: probe.mayBeTruncated ? 1 : 2,
     maxCost: isWhole ? Infinity : MAX_UNSIZED_COST,
+    // Many elements confirm a rare mistake as a size does, unless the bytes may just end early.
+    ...(!probe.mayBeTruncated && { maxRepeatedCost: Infinity }),
     maxPenalty: Infinity,
   })
   meter.countSearch(steps)

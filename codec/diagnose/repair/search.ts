@@ -11,6 +11,8 @@ export interface SearchLimits {
   readonly maxMistakes: 1 | 2
   /** Mistakes that cost more are not tried. */
   readonly maxCost: number
+  /** The same for a mistake in every element, if that differs. */
+  readonly maxRepeatedCost?: number
   readonly maxPenalty: number
 }
 
@@ -92,10 +94,11 @@ class Search {
 
   /** Those that fit the first elements best are verified on all, for as long as the steps last. */
   #tryRepeated(firstVisits: readonly Walk[]): void {
+    const { maxCost, maxRepeatedCost = maxCost } = this.limits
     const fitting = firstVisits
       .filter(({ loop }) => mayRepeat(loop))
       .flatMap((point) => repeatedMistakesIn(point.slot!).map((mistake) => point.making(mistake)))
-      .filter((walk) => walk.cost <= this.limits.maxCost && this.#hasStepsToShare && walk.advance(PREVIEW_SLOTS))
+      .filter((walk) => walk.cost <= maxRepeatedCost && this.#hasStepsToShare && walk.advance(PREVIEW_SLOTS))
     for (const walk of fitting.sort(byPromise)) {
       if (!this.#hasStepsToShare) break
       if (maySplitOneLength(this.#run(walk))) walk.cost += PAIR_COST

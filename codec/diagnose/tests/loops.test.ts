@@ -167,6 +167,15 @@ describe.each([1, 3, 500])('in each of %i', (length) => {
   })
 })
 
+it.each([3, 500])('%i elements show a wrong width without a size, but truncation stays truncation', (length) => {
+  const frame = listOffsets(length)
+  const spec = { ...frame.known, format: 'header+body' } as const
+  const wide = breakEvery(frame, /CurrentLeaderEpoch$/, 'int64').subarray(4)
+  expect(diagnose(wide, spec).rootCause).toMatchObject({ code: 'integer-width', facts: { places: length } })
+  for (const width of [2, 4, 8])
+    expect(diagnose(frame.bytes.subarray(4, -width * length), spec).severity).toBe('incomplete')
+})
+
 describe('a batch header', () => {
   const OF_PRODUCER = { producerId: 4711n, producerEpoch: 3, baseSequence: 17 }
   const FIELDS = [...allPaths(layoutOf(produce(1)))].flatMap((path) => /batch\[0\]\.(\w+)$/.exec(path)?.[1] ?? [])
