@@ -106,7 +106,8 @@ export class TlsDirection implements RecordSink {
     else if (type === HANDSHAKE) handshake.push(role, bytes.subarray(HEADER_LENGTH))
     // TLS 1.3 sends it only for middleboxes.
     else if (type === CHANGE_CIPHER_SPEC) this.isEncrypted = handshake.version === '1.2'
-    else onAlert(peer, origin.time, bytes[HEADER_LENGTH + 1])
+    // A longer alert is encrypted: the capture lacks the handshake.
+    else onAlert(peer, origin.time, bytes.length === HEADER_LENGTH + 2 ? bytes[HEADER_LENGTH + 1] : undefined)
   }
 
   truncated(bytes: Uint8Array): void {
