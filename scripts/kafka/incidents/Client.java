@@ -86,7 +86,7 @@ public class Client {
     var commit = options.getOrDefault("commit", "");
     if (!commit.isEmpty()) config.put("enable.auto.commit", "false");
     try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
-      consumer.subscribe(List.of(topic));
+      consumer.subscribe(List.of(topic.split(",")));
       while (running) {
         var records = consumer.poll(Duration.ofMillis(number("pollMs", 100)));
         Thread.sleep(number("pauseMs", 0));

@@ -9,6 +9,7 @@ import time
 family, role, *pairs = sys.argv[1:]
 options = dict(pair.split("=", 1) for pair in pairs)
 topic = options["topic"]
+topics = topic.split(",")
 if "log" in options:
     logging.basicConfig(level=options["log"])
 stopped = threading.Event()
@@ -38,12 +39,12 @@ if family == "librdkafka":
     if role == "produce":
         producer = Producer(config)
         for key, value in records():
-            producer.produce(topic, value, key, on_delivery=lambda error, _: error or ready())
+            producer.produce(random.choice(topics), value, key, on_delivery=lambda error, _: error or ready())
             producer.poll(0)
         producer.flush()
     else:
         consumer = Consumer({"group.id": options["group"], "auto.offset.reset": "earliest", **config})
-        consumer.subscribe([topic], on_assign=lambda _, partitions: partitions and ready())
+        consumer.subscribe(topics, on_assign=lambda _, partitions: partitions and ready())
         while not stopped.is_set():
             message = consumer.poll(0.1)
             if message is not None and not message.error():

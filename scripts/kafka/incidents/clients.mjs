@@ -1,6 +1,7 @@
 /**
  * Installs and starts real clients. The program of each family takes a role, then `name=value` options: `brokers`, `client`, `topic`,
  * `group`, `rate` (records a second), and what its source names. A name with a dot is a setting of the client library.
+ * For librdkafka and Java's consumer, `topic` can be a list with commas.
  * It prints "ready" after its first record or assignment, and closes cleanly when its standard input ends.
  */
 import { execFileSync, spawn } from 'node:child_process'

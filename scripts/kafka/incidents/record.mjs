@@ -7,10 +7,11 @@ import { installClients, startClient } from './clients.mjs'
 import { startCluster } from './cluster.mjs'
 import { BROKER_FAULTS, CLIENT_FAULTS } from './faults.mjs'
 import { HEALTHY } from './healthy.mjs'
+import { ON_LARGE_CLUSTER } from './large.mjs'
 import { ON_ONE_BROKER } from './one-broker.mjs'
 
 /** A scene is a function that prepares the cluster, and calls `record` once. Its clients are killed afterwards. */
-const SCENES = { ...HEALTHY, ...CLIENT_FAULTS, ...BROKER_FAULTS, ...ON_ONE_BROKER }
+const SCENES = { ...HEALTHY, ...CLIENT_FAULTS, ...BROKER_FAULTS, ...ON_ONE_BROKER, ...ON_LARGE_CLUSTER }
 const CLUSTERS = {
   single: { size: 1, settings: { 'auto.create.topics.enable': 'true' } },
   three: {},
