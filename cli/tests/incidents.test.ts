@@ -70,6 +70,8 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
     'warning no-response',
     /^Connections of till die when they are idle.* Lower connections\.max\.idle\.ms/,
   ],
+  'large-broker-fenced': ['warning broker-down', /^Broker 3 left the cluster.* It was listed again/],
+  'large-size-limit': ['error error-response', /^6 clients .* got MESSAGE_TOO_LARGE for Produce\. For example, /],
   'latest-nothing': [
     'info starts-at-end',
     /^indexer gets no records: .* end of catalog, at offsets 80, 103, 17.* 200 offsets/,
@@ -233,7 +235,9 @@ it('shows what a dead broker causes under it, and gives no advice that the captu
   expect(new Set(findings.slice(1).map(({ cause }) => cause))).toEqual(new Set([findings[0]!.id]))
   expect(findings.map(({ code }) => code)).toEqual(expect.arrayContaining(['closed-by-broker', 'retries']))
   const { out } = await runWith(['summary'], read('broker-killed'))
-  expect(out).toMatch(/^warning broker-down \(9\.3 s to .*\n(?: {2}.*\n)+ {2}- Broker 3 (?:reset|closed) a connection/m)
+  expect(out).toMatch(
+    /^warning broker-down \(9\.3 s to .*\n(?: {2}.*\n)+ {2}- Broker 3 closed 5 connections of order-api and order-reader/m,
+  )
   expect(out).not.toContain('advertised.listeners')
 })
 

@@ -56,6 +56,11 @@ export interface Connection {
    * @internal
    */
   showsLoss?: boolean
+  /**
+   * Whether it was opened before its packet capture began.
+   * @internal
+   */
+  isOlderThanCapture?: boolean
 }
 
 /** Times are in microseconds since the start of the list. */

@@ -60,6 +60,7 @@ export class TcpConnection implements Connection, Peers {
   protocol?: 'tls' | 'other'
   clientId?: string
   showsLoss?: boolean
+  isOlderThanCapture?: boolean
   failure?: 'refused' | 'unanswered' | undefined
   open: OpenState | undefined
   /** The sequence number of the client's first byte, if the capture has the handshake. */
@@ -172,6 +173,7 @@ export class TcpReassembler {
       connection.first ??= acknowledged ?? segment.sequence
     } else if (!open.isEstablished) {
       open.isEstablished = true
+      if (open.opener === undefined) connection.isOlderThanCapture = true
       // The last step of the handshake. A later segment of the client could acknowledge bytes that are missing.
       const isThird = peer === open.opener && (segment.sequence === flow.next || segment.sequence === flow.synStart)
       if (isThird && acknowledged !== undefined && other.synStart !== undefined) other.startAt(acknowledged)

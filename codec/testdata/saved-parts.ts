@@ -1,7 +1,7 @@
 /** Saves parts of a recording as the CLI and the page do, and finds what a recipient would read. */
 import { isFirst } from '../analysis/exchanges.ts'
 import type { Filter } from '../analysis/filter/filter.ts'
-import type { Finding } from '../analysis/findings/finding-log.ts'
+import type { Finding } from '../analysis/findings/finding.ts'
 import { type Exchange, firstFrameOf } from '../analysis/outcome.ts'
 import { Inspection } from '../analysis/summary/inspection.ts'
 import { FrameList } from '../conversation/frame-list.ts'

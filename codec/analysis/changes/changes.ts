@@ -176,8 +176,10 @@ export class FrameChanges {
       isQuiet &&= !isNew
       this.#mention(partition, isNew ? CHANGED : NAMED)
     }
-    for (let at = 0; at < forgotten.length; at += 2)
-      this.#mention(this.model.partitions.of({ topic: forgotten[at]!, partition: forgotten[at + 1]! }), FORGOTTEN)
+    for (let at = 0; at < forgotten.length; at += 2) {
+      const partition = this.model.partitions.find(forgotten[at]!, forgotten[at + 1]!)
+      if (partition) this.#mention(partition, FORGOTTEN)
+    }
     if (frame.details.replicaId < 0) this.memberships.addFetch(frame, this.model)
     return (isQuiet ? QUIET : 0) | (!isShared && sessionEpoch <= 0 ? FULL_FETCH : 0)
   }

@@ -4,15 +4,15 @@ import { API, apiName } from '../../catalog/api-keys.ts'
 import { capitalise, formatCount, formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { Micros } from '../../conversation/units.ts'
 import { traitsOf } from '../api-traits.ts'
-import type { Listing } from '../model/brokers.ts'
+import type { Drop } from '../model/brokers.ts'
 import type { ClusterModel } from '../model/model.ts'
-import { findOutages, type Outage } from '../model/outages.ts'
+import { findOutages, MAX_SHUTDOWN_MICROS, type Outage } from '../model/outages.ts'
 import type { Session } from '../model/parties.ts'
 import { type LeaderChange, NO_LEADER, type Partition } from '../model/partitions.ts'
 import type { Wait } from '../model/waits.ts'
 import { hasCode } from './codes.ts'
 import { type Claim, type Claims, closeOf, inFrame, MAX_STEPS, openingOf, sentences, step } from './evidence.ts'
-import { positionOf, type RuleResult, type ScopedFinding } from './finding-log.ts'
+import { positionOf, type RuleResult, type ScopedFinding } from './finding.ts'
 import { lostLeaderOf } from './leaders.ts'
 import {
   EFFECT_MARGIN_MICROS,
@@ -25,9 +25,11 @@ import {
   lengthOf,
   LONG_DELAY_MICROS,
   mayDependOn,
+  needsLongWait,
 } from './rule.ts'
 import { proveWait } from './wait-evidence.ts'
 import type { Sight } from '../model/sight.ts'
+import { OwnMoves } from './leader-moves.ts'
 
 const CHECK_BROKER = "Check the broker's log and its host."
 const START_BROKER = 'Start the broker again. With more replicas, another broker could take over.'
@@ -52,7 +54,7 @@ interface JudgedOutage extends Harm {
 /** A broker that Metadata dropped, while the capture has no connection to it that would show why. */
 interface Delisting extends Harm {
   readonly node: number
-  readonly drop: NonNullable<Listing['drop']>
+  readonly drop: Drop
   readonly time: Micros
   readonly start: Micros
   readonly end: Micros | undefined
@@ -67,14 +69,20 @@ export const brokerDown: FindingRule = ({ model }) => ({
     const waits = model.waits.all().filter(({ isReplicated }) => isReplicated)
     const judged = outages.flatMap((outage) => judgeOutage(model, sight, outage, waits) ?? [])
     const delistings = [...model.brokers.listings]
-      .filter(([node]) => !outages.some((outage) => outage.node === node))
-      .flatMap(([node, listing]) => judgeDelisting(model, node, listing, waits) ?? [])
+      .flatMap(([node, { drops }]) => drops.flatMap((drop) => judgeDelisting(model, node, drop, waits) ?? []))
+      .filter((one) => !outages.some((outage) => isSameAbsence(outage, one)))
     return [
       ...judged.map((one) => describeOutage(model, one)),
       ...delistings.map((one) => describeDelisting(model, one)),
     ]
   },
 })
+
+/** Metadata drops a broker before a controlled stop, and lists it again only some time after its start. */
+const isSameAbsence = ({ node, start, end = Infinity }: Outage, delisting: Delisting): boolean =>
+  node === delisting.node &&
+  delisting.time < end + MAX_SHUTDOWN_MICROS &&
+  (delisting.end ?? Infinity) > start - MAX_SHUTDOWN_MICROS
 
 const isNodeOrSilent = ({ party, last }: Session): boolean => party.node !== undefined || last < 0
 
@@ -118,14 +126,9 @@ function judgeOutage(
   return { outage, stall, isLong, isOffline, until, short: findShort(model, node, start, end) }
 }
 
-function judgeDelisting(
-  model: ClusterModel,
-  node: number,
-  { drop }: Listing,
-  waits: readonly Wait[],
-): Delisting | undefined {
+function judgeDelisting(model: ClusterModel, node: number, drop: Drop, waits: readonly Wait[]): Delisting | undefined {
   const { list, partitions, brokers, parties } = model
-  if (!drop || drop.frame < list.first) return undefined
+  if (drop.frame < list.first) return undefined
   const time = list.time(drop.frame)
   const end = drop.back === undefined ? undefined : list.time(drop.back)
   const hasRespondedSince = [...parties.listeners.values()].some(
@@ -133,7 +136,7 @@ function judgeDelisting(
   )
   if (end === undefined && hasRespondedSince) return undefined
   // Writes wait for a dead follower until the controller fences it, and from then on Metadata omits it.
-  const listed = brokers.delistings.find((one) => one.node === node)?.listed ?? time
+  const listed = drop.listedUntil
   const endsAtDrop = (wait: Wait): boolean =>
     wait.end > listed - EFFECT_MARGIN_MICROS && wait.end < time + EFFECT_MARGIN_MICROS
   const stalls = waits.filter((wait) => wait.start < time && endsAtDrop(wait))
@@ -208,10 +211,6 @@ const mayFollowLoss = (model: ClusterModel, other: ScopedFinding, node: number |
 const heldLogOf = ({ node, closed }: Outage, { client, scope }: ScopedFinding): boolean =>
   scope.partitions.some(({ replicas }) => replicas?.includes(node!)) || closed.some((one) => one.client === client)
 
-/** Whether it takes seconds of waiting, which a quick handover does not cause. */
-const needsLongWait = (finding: ScopedFinding): boolean =>
-  hasCode(finding, 'consumer-lag', 'consumer-stalled', 'open-transaction', 'session-timed-out', 'slow-rebalance')
-
 function describeStop(model: ClusterModel, { outage, isLong, stall }: JudgedOutage): Claim {
   const { listener, start, refused, closed, node, hasWorked, hasHandedOver } = outage
   const name = model.brokers.describe(listener)
@@ -264,7 +263,9 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage): RuleResult {
   ]
   const isStillOffline = outage.offline.length > 0 && end === undefined
   const advice = isStillOffline ? START_BROKER : CHECK_BROKER
-  const firstEffect = outage.hasHandedOver || isOffline ? start - EFFECT_MARGIN_MICROS : start
+  const isControlled = outage.hasWorked && moved.length === 0 && outage.stuck.length === 0
+  const moves = new OwnMoves(model, { ...outage, isControlled })
+  const firstEffect = Math.min(moves.start, outage.hasHandedOver || isOffline ? start - EFFECT_MARGIN_MICROS : start)
   const harm = isOffline && end === undefined ? 'open' : 'delayed'
   return {
     severity: isLong ? 'warning' : 'info',
@@ -285,7 +286,9 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage): RuleResult {
           isAt(model, outage, other.session) && isWithinMargin(other, start - EFFECT_MARGIN_MICROS, end ?? Infinity)
         )
       if (other.code === 'advertised-listener-unreachable') return other.subject.name === name
-      if (isShortageEffect(judged.short, other, firstEffect)) return true
+      if (isShortageEffect(judged.short, other, firstEffect, end)) return true
+      const isOwnMove = moves.explain(other)
+      if (isOwnMove !== undefined) return isOwnMove
       if (other.code === 'log-truncated' && !heldLogOf(outage, other)) return false
       const isHarmless = !isLong && !isOffline && (outage.hasHandedOver || moved.length === 0)
       if (isHarmless && needsLongWait(other)) return false
@@ -318,6 +321,7 @@ function describeDelisting(model: ClusterModel, delisting: Delisting): RuleResul
   const effects = [describeSuccession(model, delisting), describeShortage(delisting)]
   const evidence = [left, stalled, ...effects]
   const harm = isStillOffline ? 'open' : 'delayed'
+  const moves = new OwnMoves(model, { node, start, end, isControlled: false })
   const hasStalledFirst = stall !== undefined && stall.end <= time
   return {
     severity: isLong ? 'warning' : 'info',
@@ -334,7 +338,7 @@ function describeDelisting(model: ClusterModel, delisting: Delisting): RuleResul
     frames: [drop.frame],
     path: 'body.Brokers',
     explains(other) {
-      if (isShortageEffect(delisting.short, other, start)) return true
+      if (isShortageEffect(delisting.short, other, start, end) || moves.explain(other)) return true
       const isOwnLoss = other.code === 'partition-offline' && other.scope.partitions.every((one) => offline.has(one))
       if (isOwnLoss && isWithinMargin(other, start, end ?? Infinity)) return true
       const isHarmless = !isLong && moved.length === 0

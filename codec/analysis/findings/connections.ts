@@ -7,17 +7,19 @@ import { decodeListedFrame } from '../../conversation/message-body.ts'
 import { findField, pathOf } from '../../layout/find-field.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
 import { type Advertised, advertisedIn, mayBeAt, normaliseAddress } from '../model/brokers.ts'
-import { SYN_TIMEOUT_MICROS } from '../model/outages.ts'
+import { MAX_SHUTDOWN_MICROS, SYN_TIMEOUT_MICROS } from '../model/outages.ts'
 import { type Session } from '../model/parties.ts'
-import { capitalise, formatDuration, formatSize } from '../../bytes/quantities.ts'
+import { capitalise, formatCount, formatDuration, formatSize } from '../../bytes/quantities.ts'
 import { titleOf } from './requests.ts'
-import { failureDraft, type FindingRule, overlaps, type RuleContext, type SeenFrame } from './rule.ts'
+import { allClients, failureDraft, type FindingRule, overlaps, type RuleContext, type SeenFrame } from './rule.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 import { isHandshake, traitsOf } from '../api-traits.ts'
 import type { ClusterModel } from '../model/model.ts'
-import type { FindingVerdict } from './finding-log.ts'
+import type { FindingVerdict } from './finding.ts'
 import { keptAllOn, sawFramesOn, type Sight } from '../model/sight.ts'
 import { closeOf, inFrame, openingOf, step } from './evidence.ts'
+import { instant, spanOfAll } from './episodes.ts'
+import { sessionAt } from './symptom.ts'
 
 /** A client that has looked up brokers this often, and done nothing else, is stuck. */
 const MIN_LOOKUPS = 4
@@ -48,6 +50,7 @@ function describeLookups(
   return {
     severity: mayBeReached ? 'info' : 'warning',
     outcome: 'failed',
+    alike: allClients('likely could not resolve or reach an advertised address'),
     what: `${client} likely cannot resolve or reach the advertised address ${address}: it looked up brokers ${String(frames.length)} times and sent nothing else.`,
     advice: FIX_LISTENERS,
     evidence: [
@@ -70,6 +73,7 @@ function describeUnreachable(
     severity: 'error',
     outcome: 'failed',
     subject: { kind: 'broker', name: `broker ${node}` },
+    alike: allClients(`${isSame ? '' : 'likely '}could not reach ${address}, the advertised address of broker ${node}`),
     what: `${session.client} ${isSame ? '' : 'likely '}cannot reach ${address}, the advertised address of broker ${node}: ${isSame ? 'it' : attempt.broker} ${result}.`,
     advice: FIX_LISTENERS,
     evidence: [
@@ -85,7 +89,12 @@ const isWork = (apiKey: number): boolean => traitsOf(apiKey).setup === undefined
 const mayHaveWorked = (sight: Sight, { party }: Session): boolean =>
   !sight.keptAllOf(party, -Infinity, Infinity, isWork)
 
-export const advertisedListenerUnreachable: FindingRule = ({ list, model: { parties }, report }) => {
+/** A capture can begin after a broker has died. Once the cluster has dropped it, clients no longer need its address. */
+const hasLeftCluster = ({ brokers }: ClusterModel, node: number, time: Micros): boolean =>
+  brokers.delistings.some((one) => one.node === node && Math.abs(one.time - time) < MAX_SHUTDOWN_MICROS)
+
+export const advertisedListenerUnreachable: FindingRule = ({ list, model, report }) => {
+  const { parties } = model
   const advertisements = new Map<string, Advertisement>()
   const byFacts = new WeakMap<FrameFacts, Advertisement[]>()
   /** Clients that got beyond looking up brokers, or whose attempts to connect are in the capture. */
@@ -151,19 +160,22 @@ export const advertisedListenerUnreachable: FindingRule = ({ list, model: { part
       // An address that has worked is right.
       const source = attempt.listener.firstResponse < time ? undefined : findSource(attempt)
       // A broker restarts, or `localhost` is tried over IPv6 first.
-      if (
-        !source ||
-        source.index < 0 ||
+      const isReached = (): boolean =>
         respondedAfter(time, (address) => normaliseAddress(address) === normaliseAddress(attempt.broker))
-      )
-        return
+      if (!source || source.index < 0 || isReached()) return
       const { index, address, path } = source
       const session = parties.sessionOf(list.connection(index))
       setBounded(accounted, session.client, true)
       const verdict = describeUnreachable(session, attempt, source, index)
       report({ session, index }, address, () => ({
         path,
-        judge: (_, sight) => (mayHaveWorked(sight, session) ? { ...verdict, severity: 'info', advice: '' } : verdict),
+        judge(_, sight) {
+          if (isReached()) return undefined
+          if (mayHaveWorked(sight, session)) return { ...verdict, severity: 'info', advice: '' }
+          return hasLeftCluster(model, source.node, time)
+            ? { ...verdict, severity: 'warning', outcome: 'delayed' }
+            : verdict
+        },
       }))
     },
   }
@@ -186,17 +198,20 @@ export const closedByBroker: FindingRule = (context) => ({
     // Nodes reconnect by themselves. If one stays down, that is a finding of its own.
     if (session.last < 0 || party.node !== undefined) return false
     const index = model.parties.oldestPending(session)
+    const spanOf = (frame: number) => instant(closeTimeAt(model, frame))
     // It was not idle, and how its last request ended is unknown.
     if (index < 0 && !keptAllOn(session, list.time(session.last), time)) return false
     // The response can be among the missing packets.
     if (index < 0 || !sawFramesOn(session, list.time(index), time))
       return report({ session, index: session.last }, listener.address, () => ({
-        judge: (frames) => describeIdleClose(model, session, frames),
+        spanOf,
+        judge: (frames) => describeIdleClose(model, frames),
       }))
     if (list.size(index) > MAX_FRAME_BYTES || (!list.isComplete(index) && list.size(index) > 1e6))
       return report({ session, index }, 'size', () => draftOversized(model, session, index))
     return report({ session, index }, `${titleOf(list, index)} ${listener.address}`, () => ({
       path: 'header.apiKey',
+      spanOf,
       judge: (frames, sight) => describeDrops(model, frames[0]!, judgeDrops(context, sight, session, frames)),
     }))
   },
@@ -205,19 +220,22 @@ export const closedByBroker: FindingRule = (context) => ({
 const closeTimeAt = ({ list }: ClusterModel, frame: number): number =>
   list.connections[list.connection(frame)]!.closed!.time
 
-/** `Broker 2 closed a connection of shop`. */
-function formatClose({ brokers, proxies }: ClusterModel, { listener, connection, party }: Session): string {
+/** `Broker 2`, or the proxy before it. */
+function formatCloser({ brokers, proxies }: ClusterModel, { listener }: Session): string {
   const target = proxies.targets.get(listener)
   const { id, key } = brokers.brokerAt(listener)
   // A client can also send the same request to two brokers.
   const isProxy = target && (id === null || key === brokers.brokerAt(target).key)
-  const closer = isProxy
+  return isProxy
     ? `${listener.address}, probably a proxy for ${brokers.describe(target)},`
     : capitalise(brokers.describe(listener))
-  return `${closer} ${connection.closed!.reset ? 'reset' : 'closed'} a connection of ${party.name}`
 }
 
-function describeIdleClose(model: ClusterModel, session: Session, frames: readonly number[]): FindingVerdict {
+const formatClose = (model: ClusterModel, session: Session): string =>
+  `${formatCloser(model, session)} ${session.connection.closed!.reset ? 'reset' : 'closed'} a connection of ${session.client}`
+
+function describeIdleClose(model: ClusterModel, frames: readonly number[]): FindingVerdict {
+  const session = sessionAt(model, frames[0]!)
   const { party, last } = session
   const { time } = session.connection.closed!
   const idle = Math.max(0, time - model.list.time(last))
@@ -226,9 +244,13 @@ function describeIdleClose(model: ClusterModel, session: Session, frames: readon
   return {
     severity: 'info',
     outcome: 'recovered',
-    start: time,
-    end: closeTimeAt(model, frames.at(-1)!),
+    ...spanOfAll(frames.map((frame) => instant(closeTimeAt(model, frame)))),
     what,
+    alike: {
+      kind: `idle ${session.broker}`,
+      sentence: ({ clients, count }) =>
+        `${formatCloser(model, session)} closed ${formatCount(count, 'idle connection')} of ${clients}.`,
+    },
     advice: mayBeTimeout ? adviseFor(party, "If that is an idle timeout, keep {idleTimeout} below the broker's.") : '',
     evidence: [step('An idle connection is closed', what, inFrame(last), closeOf(session))],
   }
@@ -240,6 +262,7 @@ const formatDrop = (model: ClusterModel, session: Session, request: number): str
 function draftOversized(model: ClusterModel, session: Session, request: number) {
   const size = formatSize(model.list.size(request))
   return failureDraft({
+    alike: allClients('lost a connection after a very large request'),
     what: () => `${formatDrop(model, session, request)}, likely because it has ${size}.`,
     advice: adviseFor(session.party, SEND_LESS),
     evidence: [
@@ -304,6 +327,12 @@ function describeDrops(
     outcome: isRepaired ? 'recovered' : 'failed',
     start,
     end,
+    alike: {
+      kind: `pending ${session.broker}`,
+      origin: isTooLarge && !isRepaired,
+      sentence: ({ clients, count }) =>
+        `${formatCloser(model, session)} closed ${formatCount(count, 'connection')} of ${clients} without responding to a request.`,
+    },
     what: what + (isRepaired ? ' A later request succeeded.' : size),
     advice: isRepaired ? '' : advice,
     evidence: [

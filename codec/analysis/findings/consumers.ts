@@ -1,5 +1,5 @@
 /** A consumer's position follows the log. These fall behind, or wait behind a transaction. */
-import { maxBy, sumOf } from '../../bytes/lists.ts'
+import { maxBy, sumOf, unique } from '../../bytes/lists.ts'
 import { formatCount, formatDuration, formatNames, formatNumber } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { fieldPath } from '../model/observed.ts'
@@ -7,12 +7,14 @@ import { type Partition } from '../model/partitions.ts'
 import type { HeldBack, LagSample, LagTrend, Reader } from '../model/readers.ts'
 import type { Transaction } from '../model/transactions.ts'
 import { closeOf, inFrame, step } from './evidence.ts'
-import type { RuleResult } from './finding-log.ts'
+import type { RuleResult } from './finding.ts'
 import {
-  byClientAnd,
+  allClients,
   byClientAndTopic,
+  describeEach,
   type FindingRule,
   formatTime,
+  groupOf,
   isOnSameRead,
   lengthOf,
   LONG_DELAY_MICROS,
@@ -20,6 +22,7 @@ import {
 import { adviseFor } from './settings.ts'
 import { API } from '../../catalog/api-keys.ts'
 import type { Sight } from '../model/sight.ts'
+import { formatSeveral } from './joined-finding.ts'
 
 // The lag must grow for at least this long.
 const MIN_LAG_SPAN_MICROS = 4e6
@@ -80,7 +83,8 @@ export const consumerLag: FindingRule = ({ model }) => ({
       sight.keptAllOf(reader.client, samples[0]!.time, samples.at(-1)!.time, [API.Fetch, SAMPLED_API[by]])
     const isLatest = ({ reader, samples, by }: Growth): boolean =>
       sight.keptAllOf(reader.client, samples.at(-1)!.time + MIN_LAG_MICROS, Infinity, [SAMPLED_API[by]])
-    return byClientAndTopic(growing.filter(isSeen)).map(([first]) => describeGrowth(model, first!, isLatest(first!)))
+    const firsts = byClientAndTopic(growing.filter(isSeen)).map((own) => own.slice(0, 1))
+    return describeEach(firsts, (all) => describeGrowth(model, all, all.some(isLatest)))
   },
 })
 
@@ -96,7 +100,8 @@ function findLagCause(
 }
 
 /** Without `isLatest`, the file lacks how the lag went on. */
-function describeGrowth({ list }: ClusterModel, growth: Growth, isLatest: boolean): RuleResult {
+function describeGrowth({ list }: ClusterModel, all: readonly Growth[], isLatest: boolean): RuleResult {
+  const growth = maxBy(all, ({ samples }) => samples.at(-1)!.lag - samples[0]!.lag)
   const { reader, trend, samples, by } = growth
   const { client, partition } = reader
   const [first, last] = [samples[0]!, samples.at(-1)!]
@@ -116,6 +121,8 @@ function describeGrowth({ list }: ClusterModel, growth: Growth, isLatest: boolea
     unknown: '',
   }
   const { name } = partition.topic
+  const topics = unique(all.map((one) => one.reader.partition.topic.name))
+  const where = topics.length > 1 ? `${formatSeveral(topics, 'topic')}. On ${name},` : `${name}:`
   const counted = first.delivered > 0 ? ', counted from where it fetches' : ''
   return {
     severity: isLatest ? 'warning' : 'info',
@@ -123,7 +130,7 @@ function describeGrowth({ list }: ClusterModel, growth: Growth, isLatest: boolea
     client: client.name,
     start: first.time,
     end: last.time,
-    what: `${client.name} falls behind on ${name}: its lag grew from ${from!} to ${to!} in ${formatDuration(length)}. It ${by} ${formatCount(rateOf(done), 'record')} a second while ${formatNumber(rateOf(arrived))} arrive.`,
+    what: `${client.name} falls behind on ${where} its lag grew from ${from!} to ${to!} in ${formatDuration(length)}. It ${by} ${formatCount(rateOf(done), 'record')} a second while ${formatNumber(rateOf(arrived))} arrive.`,
     advice: adviseFor(client, advice[findLagCause(growth, done) ?? 'unknown']),
     evidence: [
       step(
@@ -140,7 +147,8 @@ function describeGrowth({ list }: ClusterModel, growth: Growth, isLatest: boolea
     frames: samples.map(({ source }) => source.frame),
     count: 1,
     path: fieldPath(list, first.source),
-    targets: [name],
+    targets: topics,
+    alike: allClients('fell behind', groupOf(reader)),
   }
 }
 
@@ -165,19 +173,24 @@ export const openTransaction: FindingRule = ({ model }) => ({
         ? { reader, heldBack }
         : []
     })
-    // One transaction can span many topics.
-    const causeOf = (hold: Hold): unknown => findHolder(model, hold)?.[0] ?? hold.reader.partition.topic
+    const inFiles = [...model.partitions, ...model.reads.unnamed.listLast()].filter((one) => isOpenInFiles(sight, one))
     return [
-      ...byClientAnd(holds, causeOf).map((all) => describeHold(model, all)),
-      ...[...model.partitions, ...model.reads.unnamed.listLast()].flatMap((one) => openInFiles(sight, one)),
+      ...describeEach(
+        holds.map((one) => [one]),
+        (all) => describeHold(model, all),
+      ),
+      ...describeEach(
+        inFiles.map((one) => [one]),
+        describeOpenInFiles,
+      ),
     ]
   },
 })
 
 /** The transaction that holds a consumer back, and whether only its timeout can end it. */
 function findHolder({ transactions }: ClusterModel, { reader, heldBack }: Hold): [Transaction, boolean] | undefined {
-  const open = heldBack.isOver ? undefined : transactions.openOn((one) => one === reader.partition)
-  if (!open || open.began > heldBack.end + NOTABLE_TRANSACTION_MICROS) return undefined
+  const open = heldBack.isOver ? undefined : transactions.openAt(reader.partition, heldBack.stableOffset)
+  if (!open) return undefined
   return [open, (open.session?.connection.closed?.time ?? Infinity) < heldBack.end - LONG_DELAY_MICROS]
 }
 
@@ -190,7 +203,8 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
   const [owner, isOrphan = false] = findHolder(model, longest) ?? []
   const producer = owner?.session
   const who = `${producer?.client ?? 'a producer'}${isOrphan ? ', whose connection has closed' : ''}`
-  const whose = owner && `It is transaction ${owner.id} of ${who}.`
+  const ownsAll = all.every((one) => findHolder(model, one)?.[0] === owner)
+  const whose = owner && `${ownsAll ? 'It' : `On ${partition.name}, it`} is transaction ${owner.id} of ${who}.`
   const where =
     all.length > 1
       ? formatNames(all.map((one) => `${one.reader.partition.name} (${formatNumber(one.heldBack.offsets)})`))
@@ -206,6 +220,7 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
     subject: { kind: 'partition', name: partition.name },
     start,
     end,
+    alike: { ...allClients('waited behind an open transaction', owner), maxGap: 0 },
     what: `${client.name} waited ${bound}${formatDuration(end - start)} behind an open transaction on ${where}; ${held}.${whose ? ` ${whose}` : ''}`,
     advice: adviseFor(
       producer?.party ?? UNKNOWN_CLIENT,
@@ -243,15 +258,25 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
   }
 }
 
-function openInFiles(
-  sight: Sight,
-  { name, openTransactions, fileTimestamp, scannedOffset }: Partition,
-): RuleResult | [] {
-  const open = fileTimestamp < 0 ? [] : [...(openTransactions?.values() ?? [])]
-  // Its marker can be among the batches that were left out, whatever their timestamps.
-  if (open.length === 0 || !sight.keptAll(-Infinity, Infinity)) return []
-  const { producerId, firstOffset, timestamp } = open[0]!
-  const length = (fileTimestamp - timestamp) * 1000
+/** Its marker can be among the batches that were left out, whatever their timestamps. */
+const isOpenInFiles = (sight: Sight, { openTransactions, fileTimestamp }: Partition): boolean =>
+  fileTimestamp >= 0 && (openTransactions?.size ?? 0) > 0 && sight.keptAll(-Infinity, Infinity)
+
+const listOpen = ({ openTransactions }: Partition) => [...openTransactions!.values()]
+
+const openFor = (log: Partition): number => (log.fileTimestamp - listOpen(log)[0]!.timestamp) * 1000
+
+function describeOpenInFiles(logs: readonly Partition[]): RuleResult {
+  const longest = maxBy(logs, openFor)
+  const { name, scannedOffset } = longest
+  const open = listOpen(longest)
+  const { producerId, firstOffset } = open[0]!
+  const length = openFor(longest)
+  const further = logs.filter((one) => one !== longest).map((one) => one.name)
+  const elsewhere =
+    further.length > 0
+      ? ` Producer ${producerId} also has an open transaction in ${formatSeveral(further, 'other log')}.`
+      : ''
   const others =
     open.length > 1
       ? ` ${formatCount(open.length - 1, 'more transaction is', 'more transactions are')} open there.`
@@ -261,7 +286,8 @@ function openInFiles(
     outcome: 'open',
     client: '',
     subject: { kind: 'partition', name },
-    what: `A transaction of producer ${producerId} is open at the end of these files: it began at offset ${firstOffset} of ${name}${length >= NOTABLE_TRANSACTION_MICROS ? `, ${formatDuration(length)} before the last batch` : ''}, and holds back ${formatCount(scannedOffset - firstOffset, 'offset')}.${others}`,
+    what: `A transaction of producer ${producerId} is open at the end of these files: it began at offset ${firstOffset} of ${name}${length >= NOTABLE_TRANSACTION_MICROS ? `, ${formatDuration(length)} before the last batch` : ''}, and holds back ${formatCount(scannedOffset - firstOffset, 'offset')}.${others}${elsewhere}`,
+    alike: { kind: `producer ${producerId}`, maxGap: Infinity },
     advice:
       "The transaction's end marker can be in a later segment. If there is none, try kafka-transactions.sh find-hanging.",
     evidence: [

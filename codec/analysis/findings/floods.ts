@@ -5,8 +5,8 @@ import { formatDuration, formatNumber } from '../../bytes/quantities.ts'
 import { countDeclared } from '../facts/frame-facts.ts'
 import type { Client } from '../model/parties.ts'
 import { Samples } from '../model/samples.ts'
-import type { RuleResult } from './finding-log.ts'
-import { type FindingRule } from './rule.ts'
+import type { RuleResult } from './finding.ts'
+import { allClients, applicationOf, type FindingRule } from './rule.ts'
 import { adviseFor } from './settings.ts'
 import { endsOf, inFrame, step } from './evidence.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
@@ -70,6 +70,7 @@ function describePolling(list: FrameList, client: Client, { rate, frames }: Floo
   return {
     severity: 'warning',
     outcome: 'inefficient',
+    alike: allClients('polled without waiting', applicationOf(client)),
     what: `${client.name} polls without waiting: it sends ${formatNumber(rate)} Fetch requests a second that get no records, ${why}.`,
     advice: adviseFor(
       client,
@@ -128,6 +129,7 @@ function describeStorm(client: Client, apiKey: number, { duration, frames, rate 
   return {
     severity: rate >= 2 * MIN_STORM_RATE ? 'warning' : 'info',
     outcome: 'inefficient',
+    alike: allClients(`sent ${apiName(apiKey)} at least ${MIN_STORM_RATE} times a second`, applicationOf(client)),
     what: `${client.name} sent ${formatNumber(frames.count)} ${apiName(apiKey)} requests in ${formatDuration(duration)}, ${formatNumber(rate)} a second.`,
     advice: adviseFor(client, STORM_ADVICE[apiKey]!),
     evidence: [

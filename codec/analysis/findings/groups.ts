@@ -8,8 +8,8 @@ import type { FrameIndex, Micros } from '../../conversation/units.ts'
 import type { Group, GroupMember } from '../model/members.ts'
 import type { Rebalance } from '../model/rebalances.ts'
 import { isMembershipError } from '../usual-errors.ts'
-import type { RuleResult, ScopedFinding } from './finding-log.ts'
-import { type FindingRule, formatTime, formatTimes, overlaps } from './rule.ts'
+import type { RuleResult, ScopedFinding } from './finding.ts'
+import { allClients, type FindingRule, formatTime, formatTimes, overlaps } from './rule.ts'
 import { adviseFor, adviseOnPolling, hasSetting } from './settings.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Sight } from '../model/sight.ts'
@@ -81,6 +81,7 @@ function describeLatePolls(group: Group, all: readonly LatePoll[]): RuleResult {
     severity: isCertain ? 'error' : 'warning',
     outcome: 'delayed',
     subject: { kind: 'group', name: group.name },
+    alike: allClients(`${isCertain ? '' : 'likely '}exceeded the poll interval`, group),
     what: isCertain
       ? `${client} exceeded its poll interval${interval} and left group ${group.name}${times}: ${quotedText(departure!.reason!.replace(/\.$/, ''), 200)}.`
       : `${client} likely exceeded its poll interval${interval}: it left group ${group.name}${times} and rejoined on the same connection.`,
@@ -149,6 +150,7 @@ function describeTimeouts(list: FrameList, group: Group, members: readonly Group
     outcome: 'delayed',
     subject: { kind: 'group', name: group.name },
     start: members[0]!.lastAccepted!,
+    alike: allClients('got no heartbeat through in time', group),
     what: `${client} was removed from group ${group.name}${members.length > 1 ? ` ${formatTimes(members.length)}` : ''}: none of its heartbeats got through for ${silence}, ${limit}.`,
     advice: adviseFor(session!.party, `Check the consumer for long pauses and network problems${remedy}`),
     evidence: [

@@ -14,10 +14,21 @@ import { isMembershipError } from '../usual-errors.ts'
 import { hasCode } from './codes.ts'
 import { locateError } from './error-text.ts'
 import { inFrame, step } from './evidence.ts'
-import type { FindingVerdict } from './finding-log.ts'
-import { type FindingRule, formatTime, LONG_RECOVERY_MICROS, overlaps, type SeenFrame } from './rule.ts'
+import type { FindingVerdict } from './finding.ts'
+import {
+  allClients,
+  applicationOf,
+  type FindingRule,
+  formatTime,
+  isInEpisodeOf,
+  LONG_RECOVERY_MICROS,
+  overlaps,
+  type SeenFrame,
+} from './rule.ts'
 import { adviseFor } from './settings.ts'
 import { traitsOf } from '../api-traits.ts'
+import { Episodes, instant } from './episodes.ts'
+import type { Sight } from '../model/sight.ts'
 
 const FENCING_ERRORS: readonly (number | undefined)[] = [ERROR.INVALID_PRODUCER_EPOCH, ERROR.PRODUCER_FENCED]
 
@@ -106,6 +117,10 @@ function describeFencing({ list }: ClusterModel, id: string, fencing: Fencing, r
     severity: 'error',
     outcome: 'failed',
     subject: { kind: 'transaction', name: id },
+    alike: allClients(
+      fencing.by === 'timeout' ? 'exceeded the transaction timeout' : 'got fenced',
+      applicationOf(party),
+    ),
     explains: (one) => one.client === client && FENCING_ERRORS.includes(one.error) && one.scope.groups.includes(id),
   } satisfies Partial<FindingVerdict>
   const separate = adviseFor(party, 'If both are meant to run, give each its own {transactionalId}.')
@@ -200,6 +215,7 @@ function describeInstance(
     severity: 'error',
     outcome: 'failed',
     subject: { kind: 'group', name: group },
+    alike: allClients(`shared an instance id with another consumer of group ${group}`),
     what: `${client} is shut out of group ${group}: ${other} has the same instance id, ${id} (${refusal.name}).`,
     advice: adviseFor(party, 'Give each consumer its own {instanceId}.'),
     evidence: [
@@ -230,20 +246,15 @@ interface Misrouting {
   readonly leader: Sighting<number> | undefined
   /** The Metadata response in which this client had received that leader; -1 without one. */
   readonly news: FrameIndex
-  /** Undefined if only the request was seen. */
-  readonly failures: readonly Failure[] | undefined
+  readonly path: string | undefined
+  /** Those of its episode; undefined if only the request was seen. */
+  readonly failures: Failure[] | undefined
 }
 
 export const staleLeader: FindingRule = ({ list, model, report }) => {
   /** The latest Metadata response that gave a client the current leaders of a topic. */
   const lastMetadata = new WeakMap<Client, Map<Topic, number>>()
-  const failuresByClient = new WeakMap<Client, Failure[]>()
-  const collect = (client: Client, failure: Failure): Failure[] => {
-    const all = failuresByClient.get(client) ?? []
-    failuresByClient.set(client, all)
-    if (failure.attempts === 1 || !all.includes(failure)) pushBounded(all, failure)
-    return all
-  }
+  const allSeries = new Map<string, Episodes<Misrouting>>()
   /** True if it is known by now that another broker leads the partition. */
   const check = (frame: SeenFrame, partition: Partition, failure?: Failure): boolean => {
     const { session, request, apiKey } = frame
@@ -256,28 +267,28 @@ export const staleLeader: FindingRule = ({ list, model, report }) => {
     const hasJustMoved = model.partitions.leaderChanges.length > 0 && list.time(request) - time < REACTION_MICROS
     const wasKnown = isOther && news >= since && news < request && !hasJustMoved
     const leader = isOther ? partition.leader.at() : undefined
-    const failures = failure && collect(client, failure)
-    const misrouting = { client, apiKey, request, partition, node, leader, news: wasKnown ? news : -1, failures }
-    report(frame, [apiKey, !failure, wasKnown, isOther].join(), () => {
+    const key = [apiKey, !failure, wasKnown, isOther, client.name].join()
+    const episodes = allSeries.get(key) ?? new Episodes()
+    setBounded(allSeries, key, episodes)
+    const { failures } = episodes.add(frame, () => {
       const path = failure ? locateError(frame, ERROR.NOT_LEADER_OR_FOLLOWER).path : 'body.TopicData'
       return {
+        client,
+        apiKey,
+        request,
+        partition,
+        node,
+        leader,
+        news: wasKnown ? news : -1,
         path,
-        judge(frames, sight) {
-          const leader = misrouting.leader ?? partition.leader.at()
-          // Where there is a response, it decides.
-          const isDecided = !failure && frames.every((one) => list.partner(one) >= 0)
-          if (!leader || leader.value === node || leader.value === NO_LEADER || isDecided) return undefined
-          // The client may have received newer metadata than the capture has.
-          const isSeen = wasKnown && sight.sawAllOf(client, list.time(news), Infinity, [API.Metadata, apiKey])
-          const unbroken = failures?.filter(({ start, end }) => sight.keptAllOf(client, start, end, [apiKey]))
-          return describeMisrouting(
-            { ...misrouting, news: isSeen ? news : -1, failures: unbroken },
-            leader,
-            inFrame(frames[0]!, path),
-          )
-        },
+        failures: failure && [],
       }
     })
+    if (failure && (failure.attempts === 1 || !failures!.includes(failure))) pushBounded(failures!, failure)
+    report(frame, key, () => ({
+      spanOf: (one) => instant(list.time(one)),
+      judge: (frames, sight) => judgeMisroutings(model, sight, episodes.of(frames), frames),
+    }))
     return isOther
   }
   return {
@@ -302,6 +313,29 @@ export const staleLeader: FindingRule = ({ list, model, report }) => {
   }
 }
 
+function judgeMisroutings(
+  { list }: ClusterModel,
+  sight: Sight,
+  episodes: readonly Misrouting[],
+  frames: readonly FrameIndex[],
+): FindingVerdict | undefined {
+  const first = episodes[0]!
+  const { client, apiKey, partition, node, news, path } = first
+  const failures = first.failures && episodes.flatMap((one) => one.failures!)
+  const leader = first.leader ?? partition.leader.at()
+  // Where there is a response, it decides.
+  const isDecided = !failures && frames.every((one) => list.partner(one) >= 0)
+  if (!leader || leader.value === node || leader.value === NO_LEADER || isDecided) return undefined
+  // The client may have received newer metadata than the capture has.
+  const isSeen = news >= 0 && sight.sawAllOf(client, list.time(news), Infinity, [API.Metadata, apiKey])
+  const unbroken = failures?.filter(({ start, end }) => sight.keptAllOf(client, start, end, [apiKey]))
+  return describeMisrouting(
+    { ...first, news: isSeen ? news : -1, failures: unbroken },
+    leader,
+    inFrame(frames[0]!, path),
+  )
+}
+
 function describeMisrouting(
   misrouting: Misrouting,
   leader: Sighting<number>,
@@ -323,6 +357,8 @@ function describeMisrouting(
     severity: isLong || isIgnored ? 'warning' : 'info',
     outcome: isLong ? 'delayed' : brief,
     subject: { kind: 'partition', name: partition.name },
+    alike: allClients(`sent ${apiName(apiKey)} to a broker that was not the leader`),
+    path: misrouting.path,
     what: `${sent}, but ${wasKnown ? 'its metadata had already named' : 'newer metadata names'} broker ${leader.value} as the leader.`,
     advice:
       isLong || wasKnown
@@ -330,9 +366,10 @@ function describeMisrouting(
         : '',
     evidence: leader.frame < request ? steps.toReversed() : steps,
     targets: [partition, ...(failures ?? []).map(({ subject }) => subject)],
-    explains: (other, { scope }) =>
+    explains: (other, self) =>
       other.client === client.name &&
-      other.scope.touches(scope.topics) &&
+      isInEpisodeOf(other, self) &&
+      other.scope.touches(self.scope.topics) &&
       other.error === ERROR.NOT_LEADER_OR_FOLLOWER &&
       (other.code === 'retries' || other.severity === 'info'),
   }

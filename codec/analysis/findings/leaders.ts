@@ -1,5 +1,5 @@
 /** Each partition has a leader, with an address of its own. These are the cases in which clients cannot reach one. */
-import { groupBy, maxBy, unique } from '../../bytes/lists.ts'
+import { maxBy, unique } from '../../bytes/lists.ts'
 import { API, ERROR } from '../../catalog/api-keys.ts'
 import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { SharedAddress } from '../model/brokers.ts'
@@ -9,9 +9,9 @@ import type { Client } from '../model/parties.ts'
 import { type LeaderChange, NO_LEADER, type Partition } from '../model/partitions.ts'
 import { hasCode } from './codes.ts'
 import { inFrame, step } from './evidence.ts'
-import { type RuleResult } from './finding-log.ts'
-import { byIncident } from './incidents.ts'
+import { type RuleResult } from './finding.ts'
 import {
+  describeEach,
   EFFECT_MARGIN_MICROS,
   type FindingRule,
   formatPartitions,
@@ -83,21 +83,17 @@ const offlineFor = (period: Offline): number => endOf(period) - period.loss.time
 export const lostLeaderOf = ({ from, partition: { replicas } }: LeaderChange): number =>
   from === NO_LEADER && replicas?.length === 1 ? replicas[0]! : from
 
-/** One finding covers what one broker has led, in all topics. Partitions that have a leader again get a second one. */
+/** What one broker has led is alike. Partitions that have a leader again are another kind. */
+const kindOf = ({ loss, election }: Offline): string => `${lostLeaderOf(loss)} ${election === undefined}`
+
 export const partitionOffline: FindingRule = ({ model }) => ({
-  review: (sight) =>
-    groupBy(
-      findOffline(model).filter((one) => isSeen(sight, one)),
-      ({ loss, election }) => `${lostLeaderOf(loss)} ${election === undefined}`,
+  review(sight) {
+    const periods = findOffline(model).filter((one) => isSeen(sight, one))
+    return describeEach(
+      periods.map((one) => [one]),
+      (all) => describeOffline(model, all),
     )
-      .flatMap((all) =>
-        byIncident(all, ({ loss, election }) => ({
-          topic: loss.partition.topic,
-          start: loss.time,
-          end: election?.time ?? Infinity,
-        })),
-      )
-      .map((all) => describeOffline(model, all)),
+  },
 })
 
 /** An election can be in a response that was left out. */
@@ -159,6 +155,7 @@ function describeOffline({ list }: ClusterModel, all: readonly Offline[]): RuleR
         ),
     ],
     frames: [source.frame],
+    alike: { kind: kindOf(longest) },
     path: fieldPath(list, source),
     targets,
     explains: (other) =>

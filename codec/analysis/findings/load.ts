@@ -8,8 +8,8 @@ import { countDeclared } from '../facts/frame-facts.ts'
 import { fieldPath, type FieldRef } from '../model/observed.ts'
 import type { Client, Session } from '../model/parties.ts'
 import { Samples } from '../model/samples.ts'
-import type { FindingVerdict, RuleResult } from './finding-log.ts'
-import { type FindingRule, isStormAfter, LONG_DELAY_MICROS, overlaps } from './rule.ts'
+import type { FindingVerdict, RuleResult } from './finding.ts'
+import { allClients, applicationOf, type FindingRule, isStormAfter, LONG_DELAY_MICROS, overlaps } from './rule.ts'
 import { hasSetting, settingOf } from './settings.ts'
 import { type Claim, inFrame, openingOf, step } from './evidence.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
@@ -95,6 +95,7 @@ function describeSmallBatches(
     severity: (1e6 * sums.requests) / sums.active >= MIN_COSTLY_RATE ? 'warning' : 'info',
     outcome: 'inefficient',
     what,
+    alike: allClients('sent small batches', applicationOf(party)),
     advice: hasSetting(party, 'linger')
       ? `To send fewer requests, raise ${settingOf(party, 'linger')}. That does not help if the application flushes or waits after each send.`
       : 'To send fewer requests, pass several records to each send.',
@@ -113,7 +114,7 @@ const MANY_PRODUCERS = 10
 const MAX_RECORDS_PER_PRODUCER = 20
 
 /** The Java client numbers the producers of a process, and applications append UUIDs. */
-const applicationOf = ({ name, host }: Client): string => `${host} ${name.replace(/[\da-f-]{32,36}$|\d{1,20}$/i, '')}`
+const processOf = (client: Client): string => `${client.host} ${applicationOf(client)}`
 
 /** The responses that gave a client a producer id, and the first Produce request of each of its connections. */
 type Starts = Record<'ids' | 'connections', Samples<number>>
@@ -145,7 +146,7 @@ export const producerChurn: FindingRule = ({ list, model }) => {
     },
     review: (sight) =>
       // A log that omits the records cannot say how many each producer sent.
-      groupBy(list.withoutRecords.size > 0 ? [] : starts.keys(), applicationOf).flatMap((clients) => {
+      groupBy(list.withoutRecords.size > 0 ? [] : starts.keys(), processOf).flatMap((clients) => {
         const churn = judgeChurn(model, clients, clients.map(startsOf))
         return churn && sawRecords(list, sight, churn) ? describeChurn(model, churn) : []
       }),
@@ -210,6 +211,7 @@ function describeChurn(
   return {
     severity: producers >= MANY_PRODUCERS && records > 0 ? 'warning' : 'info',
     outcome: 'inefficient',
+    alike: allClients('likely created a producer for each send', applicationOf(clients[0]!)),
     what: `${clients[0]!.name} likely creates a producer for each send: ${ids > 0 ? `${formatCount(ids, 'producer id')} and ` : ''}${connections} for ${formatCount(records, 'record')} in ${formatDuration(length)}.`,
     advice: `Reuse one producer.${ids > 0 ? ' The broker keeps each id in memory for producer.id.expiration.ms.' : ''}`,
     evidence: [step('The producer keeps starting over', habit, ...proofs)],
@@ -218,7 +220,7 @@ function describeChurn(
     path,
     explains: (other, self) =>
       (other.code === 'small-batches' || isStormAfter(other, self.start)) &&
-      applicationOf(other.session.party) === applicationOf(clients[0]!) &&
+      processOf(other.session.party) === processOf(clients[0]!) &&
       overlaps(other, self),
   }
 }

@@ -8,9 +8,9 @@ import type { ClusterModel } from '../model/model.ts'
 import type { Client, Session } from '../model/parties.ts'
 import { findFatalSubscriptions } from './assignments.ts'
 import { closeOf, inFrame, openingOf, step } from './evidence.ts'
-import type { FindingDraft, FindingSeverity } from './finding-log.ts'
+import type { FindingDraft, FindingSeverity } from './finding.ts'
 import { titleOf } from './requests.ts'
-import { failureDraft, type FindingRule, type SeenFrame } from './rule.ts'
+import { allClients, applicationOf, failureDraft, type FindingRule, type SeenFrame } from './rule.ts'
 import { keptAllOn, type Sight } from '../model/sight.ts'
 
 /** A client's malformed responses of one API: the latest, and whether the client has got past any. */
@@ -85,6 +85,10 @@ function draftMalformed(model: ClusterModel, frame: SeenFrame, title: string, re
       return {
         severity,
         outcome: severity === 'info' ? 'recovered' : 'failed',
+        alike: {
+          ...allClients('had malformed frames of one API and version', applicationOf(frame.session.party)),
+          kind: `${title} ${severity}`,
+        },
         isAside: severity === 'info',
         what: severity === 'warning' ? `${what} It shows no progress afterwards.` : what,
         advice: advise(severity, reception),
@@ -106,6 +110,8 @@ export const malformedFrame: FindingRule = ({ list, model, listenerOf, report })
         reception.hasProgress ||= isProgress(model, reception.latest, frame)
       })
       if (!frame.details.isMalformed) return
+      // In mid-stream, the direction is a guess until a request has named its client. This can be a response.
+      if (frame.session.connection.isOlderThanCapture && !frame.session.connection.clientId) return
       lastMalformed.set(frame.session, frame.index)
       const title = `${titleOf(list, frame.index)} request`
       report(frame, title, () => draftMalformed(model, frame, title))

@@ -7,13 +7,15 @@ import { fieldPath } from '../model/observed.ts'
 import type { Topic } from '../model/partitions.ts'
 import type { EarlyCommit, Reader, Rewind } from '../model/readers.ts'
 import { type Claim, endsOf, inFrame, step } from './evidence.ts'
-import type { Finding, RuleResult } from './finding-log.ts'
+import type { Likeness, RuleResult, ScopedFinding } from './finding.ts'
 import {
-  byClientAnd,
+  allClients,
   byClientAndTopic,
+  describeEach,
   type FindingRule,
   formatPartitions,
   formatTimes,
+  groupOf,
   isOnSameRead,
   lengthOf,
   LONG_DELAY_MICROS,
@@ -23,7 +25,7 @@ import {
 import { showsPosition } from '../api-traits.ts'
 import type { Sight } from '../model/sight.ts'
 
-export const isOutOfRange = ({ error }: Finding): boolean => error === ERROR.OFFSET_OUT_OF_RANGE
+export const isOutOfRange = ({ error }: ScopedFinding): boolean => error === ERROR.OFFSET_OUT_OF_RANGE
 
 /** Names the partitions beside the example, whose offsets and counts do not hold for them. */
 function alsoIn(verb: string, all: readonly { readonly reader: Reader }[], example: Reader): string {
@@ -77,9 +79,15 @@ function limitToSeen({ list }: ClusterModel, sight: Sight, repetition: Repetitio
   return isWhole && knowsOutcome ? repetition : []
 }
 
-/** A restart without commits repeats all topics at once. The other kinds have their cause in one topic. */
-const incidentOf = ({ kind, reader }: Repetition): unknown =>
-  kind === 'uncommitted' || kind === 'restoring' ? `${kind} ${reader.progress.group ?? ''}` : reader.partition.topic
+/** A restart or rebalance repeats all topics of a group, and a reset can hit anybody. The rest has its cause in one topic. */
+function likenessOf(repetition: Repetition): Likeness {
+  const { kind, reader, rewind } = repetition
+  if (kind === 'reset') return allClients('read records again after an offset was out of range')
+  if (kind === 'uncommitted' || kind === 'restoring')
+    return { ...allClients('read the same records again after a restart', groupOf(reader)), kind }
+  const isOfGroup = rewind.restarts > 0 || findStuckCause(repetition) === 'rebalance'
+  return allClients('fetched the same records several times', isOfGroup ? groupOf(reader) : reader.partition.topic)
+}
 
 export const readAgain: FindingRule = ({ model }) => ({
   review(sight) {
@@ -100,7 +108,7 @@ export const readAgain: FindingRule = ({ model }) => ({
       .filter(({ client }) => !repeaters.has(client))
       .flatMap((reader) => reader.fetching.overlaps?.map((rewind) => ({ reader, rewind })) ?? [])
     return [
-      ...byClientAnd(latest, incidentOf).map((all) => describeRepetition(model, all)),
+      ...describeEach(byClientAndTopic(latest), (all) => describeRepetition(model, all)),
       ...byClientAndTopic(overlaps)
         .filter((all) => all.length >= MIN_OVERLAPS)
         .map((all) => describeOverlaps(model, all)),
@@ -119,6 +127,7 @@ function describeOverlaps({ list }: ClusterModel, all: readonly Omit<Repetition,
     severity: 'warning',
     outcome: 'duplicated',
     subject: { kind: 'partition', name: partition.name },
+    alike: allClients('read the last record of a partition again after restarts', groupOf(reader)),
     what: `${what} Each time, it had committed the offset of that record.`,
     advice:
       'The consumer likely commits an offset that is one too low. Commit the offset of the last processed record plus 1.',
@@ -235,6 +244,7 @@ function describeRepetition(model: ClusterModel, all: readonly Repetition[]): Ru
     subject: { kind: 'partition', name: partition.name },
     start,
     end,
+    alike: likenessOf(worst),
     what: what + alsoIn('went back', all, reader),
     advice,
     evidence: [
@@ -278,7 +288,7 @@ export const earlyCommit: FindingRule = ({ list, model }) => ({
       ])
       return isSeen ? { reader, commit } : []
     })
-    return byClientAnd(all, ({ reader }) => reader.progress.group).map((own) => describeOverreach(model, own))
+    return describeEach(byClientAndTopic(all), (own) => describeOverreach(model, own))
   },
 })
 
@@ -290,6 +300,7 @@ function describeOverreach({ list }: ClusterModel, all: readonly Overreach[]): R
     severity: 'warning',
     outcome: 'open',
     subject: { kind: 'partition', name: partition.name },
+    alike: { ...allClients('committed records before receiving them', groupOf(reader)), maxGap: Infinity },
     what: `${client.name} committed offset ${offset} of ${partition.name} when it had only received the records before ${position.value}.${alsoIn('committed ahead', all, reader)} After a restart or rebalance, the group would skip the rest.`,
     advice: 'Commit the offset after the last record that was processed, for the partition that it came from.',
     evidence: [

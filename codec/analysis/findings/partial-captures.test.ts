@@ -74,7 +74,7 @@ describe('a broker that died before the capture', () => {
     link.call(0, 'Metadata v9', ALL_TOPICS, metadata(1))
     scene.connect('', 2, 50).refuse()
     link.call(2000, 'Metadata v9', ALL_TOPICS, only(1, { leaderId: 1 }))
-    expect(causesOf(scene)).toEqual(['error broker-down'])
+    expect(causesOf(scene)).toEqual(['warning broker-down'])
     expect(firstMessage(scene)).toMatch(/^Broker 2 .* is down.* Check the broker's log/)
   })
 
@@ -84,7 +84,7 @@ describe('a broker that died before the capture', () => {
     link.call(0, 'Metadata v9', ALL_TOPICS, { ...metadata(1), topics: [] })
     scene.connect('', 2, 50).refuse()
     link.call(2000, 'Metadata v9', ALL_TOPICS, only(1, { errorCode: 5, leaderId: -1, replicaNodes: [2] }))
-    expect(causesOf(scene)).toEqual(['error broker-down'])
+    expect(causesOf(scene)).toEqual(['warning broker-down'])
     expect(firstMessage(scene)).toContain('No leader was left for a-0')
   })
 })

@@ -11,8 +11,8 @@ import type { Truncation } from '../model/truncations.ts'
 import { isDeduplicated, isOutcomeUnknown, type Resend, type Write } from '../model/writes.ts'
 import { hasCode } from './codes.ts'
 import { closeOf, endsOf, inFrame, step } from './evidence.ts'
-import type { Finding, FindingVerdict, RuleResult } from './finding-log.ts'
-import { EFFECT_MARGIN_MICROS, type FindingRule, isWithinMargin, type RuleContext } from './rule.ts'
+import type { FindingVerdict, RuleResult, ScopedFinding } from './finding.ts'
+import { allClients, EFFECT_MARGIN_MICROS, type FindingRule, isWithinMargin, type RuleContext } from './rule.ts'
 import { adviseFor, adviseIdempotence, adviseToAwaitAll } from './settings.ts'
 
 const ACKS_ALL = -1
@@ -46,6 +46,7 @@ function describeUnconfirmed(
   return {
     severity: 'error',
     outcome: 'lost',
+    alike: allClients('likely lost records that were sent with acks=0'),
     what: `${session.client} likely lost at least ${records} of topic ${topics}: the broker closed the connection after Produce with acks=0, its only way to report an error.`,
     advice: `${adviseToAwaitAll(session.party)}, to get the error. Common causes are the topic's max.message.bytes, a missing topic and a leader change.`,
     evidence: [
@@ -101,6 +102,7 @@ function describeTruncation({ list, parties }: ClusterModel, all: readonly Trunc
     client: party.name,
     subject: { kind: 'partition', name: partition.name },
     start: list.time(before.frame),
+    alike: { sentence: ({ subjects }) => `${subjects} lost records, because their logs were truncated.` },
     what: `${partition.name} lost ${formatCount(to - from, 'record')}, at ${range}: they were ${had}, and ${change ? 'after a leader change' : 'later'} the log was truncated to ${from}.`,
     advice:
       write && write.acks !== ACKS_ALL
@@ -130,7 +132,7 @@ function describeTruncation({ list, parties }: ClusterModel, all: readonly Trunc
   }
 }
 
-const isLeaderError = ({ error, severity }: Finding): boolean =>
+const isLeaderError = ({ error, severity }: ScopedFinding): boolean =>
   severity === 'info' && (error === ERROR.FENCED_LEADER_EPOCH || error === ERROR.NOT_LEADER_OR_FOLLOWER)
 
 const CERTAINTIES = {
@@ -150,7 +152,7 @@ interface Duplicate {
 export const duplicateRecords: FindingRule = ({ model }) => ({
   review: (sight) =>
     groupBy(
-      model.writes.resends.flatMap((resend) => judgeResend(sight, resend) ?? []),
+      model.writes.resends.flatMap((resend) => judgeResend(model, sight, resend) ?? []),
       ({ doubtful }) => doubtful.session.party,
     ).map((all) => describeDuplicates(model, all)),
 })
@@ -159,7 +161,13 @@ export const duplicateRecords: FindingRule = ({ model }) => ({
 const mayBeAppended = ({ error, acks, partition }: Write): boolean =>
   error?.code === ERROR.NOT_LEADER_OR_FOLLOWER && acks === ACKS_ALL && partition.acknowledged?.hasOtherWriters === false
 
-function judgeResend(sight: Sight, resend: Resend): Duplicate | undefined {
+/** A broker whose successor was known before the request appends nothing. */
+function wasDeposed({ brokers }: ClusterModel, { partition: { leader }, session, request }: Write): boolean {
+  const node = brokers.nodeAt(session.listener)
+  return node !== undefined && leader.value !== undefined && leader.value !== node && leader.frame < request
+}
+
+function judgeResend(model: ClusterModel, sight: Sight, resend: Resend): Duplicate | undefined {
   const { attempts, unaccounted, storedAt } = resend
   const last = attempts.at(-1)!
   // A transactional producer gets a new epoch only by ending its transaction, and cannot commit one with a failed batch.
@@ -176,7 +184,9 @@ function judgeResend(sight: Sight, resend: Resend): Duplicate | undefined {
   if (!sight.sawAllOf(last.session.party, from, to, [API.Produce])) return undefined
   const leavesGap = unaccounted === last.records
   if (unknown.length === 0)
-    return leavesGap && mayBeAppended(doubtful) && sight.sawAll(from, to, [API.Produce]) ? found('likely') : undefined
+    return leavesGap && mayBeAppended(doubtful) && !wasDeposed(model, doubtful) && sight.sawAll(from, to, [API.Produce])
+      ? found('likely')
+      : undefined
   if (unaccounted <= 0 || (storedAt === undefined && unknown.length < 2)) return undefined
   // A broker that has responded, or that the client gave up on, has had the request. One that closed may not have read it.
   const wasReceived = unknown.some(({ error, session }) => error ?? session.connection.closed?.by === 'client')
@@ -214,7 +224,7 @@ function describeDuplicates({ list, brokers }: ClusterModel, all: readonly Dupli
   const [start, end] = [all[0]!.doubtful.time, latest.storedAt ?? latest.attempts.at(-1)!.time]
   const retries = resend.attempts.slice(resend.attempts.indexOf(doubtful) + 1)
   const copies = resend.attempts.flatMap((one) => one.copies ?? [])
-  const isOwnFailure = (other: Finding): boolean =>
+  const isOwnFailure = (other: ScopedFinding): boolean =>
     hasCode(other, 'retries', 'closed-by-broker', 'stale-leader') ||
     (other.code === 'no-response' && other.advice === '') ||
     (other.error !== undefined && (other.error === error?.code || isOutcomeUnknown(other.error)))
@@ -224,6 +234,7 @@ function describeDuplicates({ list, brokers }: ClusterModel, all: readonly Dupli
     subject: { kind: 'partition', name: partition.name },
     start,
     end,
+    alike: allClients(`${CERTAINTIES[certainty].verb} records`),
     what: `${party.name} ${CERTAINTIES[certainty].verb} ${count === 1 ? 'a record' : formatCount(count, 'record')}: ${explainDuplicate(first, own.length, after)}.`,
     advice:
       producerId >= 0

@@ -13,9 +13,19 @@ import { fieldPath } from '../model/observed.ts'
 import type { Client } from '../model/parties.ts'
 import type { Reader } from '../model/readers.ts'
 import { inFrame, step } from './evidence.ts'
-import type { RuleResult } from './finding-log.ts'
-import { byClientAnd, byClientAndTopic, type FindingRule, LONG_DELAY_MICROS, LONG_RECOVERY_MICROS } from './rule.ts'
+import type { RuleResult } from './finding.ts'
+import {
+  allClients,
+  applicationOf,
+  byClientAndTopic,
+  describeEach,
+  type FindingRule,
+  groupOf,
+  LONG_DELAY_MICROS,
+  LONG_RECOVERY_MICROS,
+} from './rule.ts'
 import { adviseFor, adviseToReadFromStart } from './settings.ts'
+import { formatSeveral } from './joined-finding.ts'
 
 /** The readers of one client that began in the same way. */
 interface Start {
@@ -79,34 +89,32 @@ export const startsAtEnd: FindingRule = ({ list, model }) => ({
     const empty = findStarts(model.reads).filter(
       (start) => start.at === 'end' && skippedBy(start) > 0 && start.readers.every(staysEmpty),
     )
-    const starts = empty.flatMap(({ readers, lacksCommit }) => readers.map((reader) => ({ reader, lacksCommit })))
-    return byClientAnd(starts, ({ reader, lacksCommit }) => `${lacksCommit} ${reader.progress.group ?? ''}`).map(
-      (all) =>
-        describeEmptyStart(model, {
-          at: 'end',
-          lacksCommit: all[0]!.lacksCommit,
-          readers: all.map(({ reader }) => reader),
-        }),
+    return describeEach(
+      empty.map((one) => [one]),
+      (all) => describeEmptyStart(model, { ...all[0]!, readers: all.flatMap(({ readers }) => readers) }),
     )
   },
 })
 
 function describeEmptyStart({ list }: ClusterModel, start: Start): RuleResult {
   const { readers, lacksCommit } = start
-  const { client, partition } = readers[0]!
+  const { partition } = readers[0]!
+  const clients = unique(readers.map(({ client }) => client.name))
+  const lack = clients.length > 1 ? 'get no records: they' : 'gets no records: it'
   const starts = readers.map(({ fetching }) => fetching.start!)
   const last = maxBy(readers, ({ fetching }) => fetching.run.last).fetching.run.last
   const before = formatCount(skippedBy(start), 'offset')
   const remedy = readers.some(({ progress }) => progress.lastCommit > -Infinity)
     ? `stop the group and reset only ${readers.map((one) => one.partition.name).join(', ')} to the earliest offset: it has committed since`
-    : `${adviseToReadFromStart(client)} before the group has committed`
+    : `${adviseToReadFromStart(readers[0]!.client)} before the group has committed`
   return {
     severity: 'info',
     outcome: 'open',
     subject: { kind: 'topic', name: partition.topic.name },
     targets: readers.map((one) => one.partition),
     end: list.time(last),
-    what: `${client.name} gets no records: it ${formatStart(start)}. The ${before} before that stay unread, and no new record has arrived.`,
+    alike: { kind: `${lacksCommit} ${groupOf(readers[0]!)}` },
+    what: `${formatSeveral(clients, 'client')} ${lack} ${formatStart(start)}. The ${before} before that stay unread, and no new record has arrived.`,
     advice: lacksCommit ? `To read them, ${remedy}.` : '',
     evidence: [
       lacksCommit &&
@@ -157,6 +165,7 @@ function describeHeld(client: Client, held: HeldFetches): RuleResult {
     severity: 'info',
     outcome: 'delayed',
     end,
+    alike: allClients('got records late, because the broker waited for MinBytes', applicationOf(client)),
     what: `Records wait up to ${wait} for ${client.name}: it ${formatHeld(held)}.`,
     advice: adviseFor(client, 'To get the records sooner, lower {fetchMinBytes} or {fetchWait}.'),
     evidence: [
@@ -197,6 +206,8 @@ function listCreations({ partitions, activities }: ClusterModel, client: Client)
     })
 }
 
+const MAX_PROPAGATION_MICROS = 1e6
+
 export const topicCreated: FindingRule = ({ model }) => ({
   review(sight) {
     const clients = [...model.parties.clients.values()]
@@ -208,8 +219,11 @@ export const topicCreated: FindingRule = ({ model }) => ({
     const leavesEmpty = ({ topic, client }: Creation): boolean =>
       emptyClients.some((one) => one.client === client) ||
       (emptyClients.length > 0 && !readers.some(({ partition }) => partition.topic.name === topic))
+    // Brokers take a moment to learn of a topic, so its CreateTopics request can be from just before the capture.
+    const mayBeRequested = (time: number): boolean =>
+      time < MAX_PROPAGATION_MICROS && model.list.connections.some((one) => one.isOlderThanCapture)
     const isSeen = ({ time }: Creation): boolean =>
-      sight.keptAll(time, model.list.endTime, [API.CreateTopics, API.Fetch])
+      !mayBeRequested(time) && sight.keptAll(time, model.list.endTime, [API.CreateTopics, API.Fetch])
     return groupBy(created.filter(leavesEmpty).filter(isSeen), ({ topic }) => topic).map(([first]) =>
       describeCreation(model, first!, emptyClients),
     )
@@ -227,6 +241,10 @@ function describeCreation(
     severity: 'info',
     outcome: 'open',
     subject: { kind: 'topic', name: topic },
+    alike: {
+      origin: applicationOf(client),
+      sentence: ({ subjects }) => `Metadata requests likely created ${subjects}.`,
+    },
     what: `The topic ${topic} did not exist, and a Metadata request of ${client.name} likely created it. ${waiting}`,
     advice:
       "Check the topic's name. With auto.create.topics.enable, a broker creates any topic that a client asks for.",

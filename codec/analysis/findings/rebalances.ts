@@ -8,7 +8,7 @@ import type { ClusterModel } from '../model/model.ts'
 import { type Reminders, type Round, ROUND_MARGIN_MICROS } from '../model/rounds.ts'
 import type { Sight } from '../model/sight.ts'
 import { type Claim, closeOf, inFrame, sentences, step } from './evidence.ts'
-import type { RuleResult } from './finding-log.ts'
+import type { RuleResult } from './finding.ts'
 import { type FindingRule, formatTimes, isWithinMargin, lengthOf, LONG_RECOVERY_MICROS } from './rule.ts'
 import { adviseFor, adviseOnPolling } from './settings.ts'
 import { endOfWait } from '../../conversation/unseen.ts'
@@ -183,6 +183,7 @@ function describeHeld(group: Group, all: readonly HeldRebalance[]): RuleResult {
     subject: { kind: 'group', name: group.name },
     start,
     end,
+    alike: { origin: group, sentence: ({ subjects }) => `${subjects} took long to rebalance.` },
     what: sentences([wait, cause]),
     advice: group.isOfConsumers ? advice : '',
     evidence:

@@ -8,8 +8,8 @@ import { traitsOf } from '../api-traits.ts'
 import type { Listener, Session } from '../model/parties.ts'
 import { usualError } from '../usual-errors.ts'
 import { locateError } from './error-text.ts'
-import type { ScopedFinding } from './finding-log.ts'
-import { failureDraft, type FindingRule, isStormAfter, isWithinMargin } from './rule.ts'
+import type { ScopedFinding } from './finding.ts'
+import { allClients, failureDraft, type FindingRule, isStormAfter, isWithinMargin } from './rule.ts'
 import { hasSetting, settingOf } from './settings.ts'
 import { closeOf, endsOf, inFrame, step } from './evidence.ts'
 
@@ -35,6 +35,7 @@ export const unsupportedVersion: FindingRule = ({ list, model: { parties }, repo
       failureDraft({
         // An error code leaves the connection open.
         ...(list.isResponse(index) && { explains: isRepeatOf }),
+        alike: allClients(`failed with ${titleOf(list, index)}`),
         what: () => `${session.client} sends ${titleOf(list, index)}, ${evidence}`,
         advice: `Upgrade the older side${hasSetting(session.party, 'apiVersion') ? `, or change ${settingOf(session.party, 'apiVersion')}` : ', and let the client negotiate versions'}.`,
         evidence: [
@@ -109,6 +110,7 @@ export const throttled: FindingRule = ({ list, factsOf, report }) => ({
       judge: (frames) => ({
         severity: 'warning',
         outcome: 'delayed',
+        alike: { ...allClients('exceeded a quota'), kind: quota },
         what: `${session.client} exceeds a quota: the broker throttled it for up to ${formatDuration(1000 * frames.reduce((max, one) => Math.max(max, factsOf(one).throttle), 0))} after ${apiName(apiKey)}.`,
         advice: `Send less, or raise its quota (${quota ? `${quota} or ` : ''}request_percentage).`,
         evidence: [

@@ -7,9 +7,9 @@ import { traitsOf } from '../api-traits.ts'
 import type { Client } from '../model/parties.ts'
 import { type FindingCode, hasCode } from './codes.ts'
 import { inFrame, step } from './evidence.ts'
-import type { FindingVerdict, ScopedFinding } from './finding-log.ts'
+import type { FindingVerdict, ScopedFinding } from './finding.ts'
 import { titleOf } from './requests.ts'
-import { type FindingRule, isReconnectSymptom, isStormAfter, overlaps, type SeenFrame } from './rule.ts'
+import { allClients, type FindingRule, isReconnectSymptom, isStormAfter, overlaps, type SeenFrame } from './rule.ts'
 import type { Target } from './scope.ts'
 import { familyOf } from './settings.ts'
 import type { Sight } from '../model/sight.ts'
@@ -126,6 +126,7 @@ export const responseMismatch: FindingRule = ({
       return {
         ...common,
         ...(!carriesOn && { severity: isSeen ? 'warning' : 'info', outcome: 'failed' }),
+        alike: { ...allClients(`got a wrong response to ${api}`), kind: `${api} ${title}` },
         what: `${session.client} got a wrong response to ${api} from ${listenerOf(session)}. ${title}`,
         advice,
         explains: (other, self) => isEffect(mismatch, other, self),

@@ -1,6 +1,6 @@
 /** Requests and batches that are sent again, unless another rule explains why. */
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
-import { pushBounded } from '../../conversation/bounded-collections.ts'
+import { pushBounded, setBounded } from '../../conversation/bounded-collections.ts'
 import { formatDuration } from '../../bytes/quantities.ts'
 import type { FrameIndex, Micros } from '../../conversation/units.ts'
 import type { FrameError } from '../facts/frame-facts.ts'
@@ -9,12 +9,15 @@ import { isRetriable } from '../model/retries.ts'
 import type { Resend } from '../model/writes.ts'
 import { isTransientError } from '../usual-errors.ts'
 import { adviseOnError } from './error-text.ts'
-import type { FindingVerdict } from './finding-log.ts'
-import { formatTimes, LONG_RECOVERY_MICROS, type FindingRule } from './rule.ts'
+import type { FindingVerdict } from './finding.ts'
+import { allClients, type FindingRule, formatTimes, LONG_RECOVERY_MICROS } from './rule.ts'
 import { adviseFor } from './settings.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Sight } from '../model/sight.ts'
 import { endsOf, inFrame, step } from './evidence.ts'
+import { Episodes, instant } from './episodes.ts'
+import { unique } from '../../bytes/lists.ts'
+import type { FailureSubject } from '../model/failures.ts'
 
 const MANY_RETRIES = 5
 
@@ -23,7 +26,7 @@ interface RetrySeries {
   readonly client: Client
   readonly apiKey: number
   readonly error: FrameError | undefined
-  /** All batches that the client has resent. */
+  /** The batches that these retries have resent. */
   readonly resends: readonly Resend[]
 }
 
@@ -36,8 +39,14 @@ interface JudgedRetries {
   readonly first: FrameIndex
 }
 
+interface RetryEpisode {
+  readonly resends: Resend[]
+  /** A request also names partitions that have not failed. */
+  readonly failed: readonly FailureSubject[]
+}
+
 export const retries: FindingRule = ({ model, report }) => {
-  const resendsByClient = new WeakMap<Client, Resend[]>()
+  const allSeries = new Map<string, Episodes<RetryEpisode>>()
   return {
     request(frame) {
       const cause = model.retryCause
@@ -51,21 +60,29 @@ export const retries: FindingRule = ({ model, report }) => {
       // What follows these is a new transaction.
       if (error?.code === ERROR.INVALID_PRODUCER_EPOCH || error?.code === ERROR.PRODUCER_FENCED) return
       if (!isRetry || client.node !== undefined || (error && isTransientError(error.code))) return
-      const resends = resendsByClient.get(client) ?? []
-      resendsByClient.set(client, resends)
-      for (const { resend } of asked?.writes ?? []) if (resend?.attempts.length === 2) pushBounded(resends, resend)
-      const series = { client, apiKey, error, resends: apiKey === API.Produce ? resends : [] }
-      report(frame, `${apiKey} ${error?.name ?? ''}`, () => {
-        // The request also names partitions that have not failed.
-        const failed = error ? model.failures.listFailing(client, apiKey).filter(Boolean) : []
-        return {
-          path: apiKey === API.Produce ? 'body.TopicData[0].PartitionData[0].Records' : undefined,
-          judge: (frames, sight) => ({
+      const key = `${apiKey} ${error?.name ?? ''} ${client.name}`
+      const episodes = allSeries.get(key) ?? new Episodes()
+      setBounded(allSeries, key, episodes)
+      const episode = episodes.add(frame, () => ({
+        resends: [],
+        failed: error ? model.failures.listFailing(client, apiKey).filter(Boolean) : [],
+      }))
+      for (const { resend } of asked?.writes ?? [])
+        if (resend && (resend.attempts.length === 2 || episode.resends.lastIndexOf(resend) < 0))
+          pushBounded(episode.resends, resend)
+      report(frame, key, () => ({
+        path: apiKey === API.Produce ? 'body.TopicData[0].PartitionData[0].Records' : undefined,
+        spanOf: (one) => instant(model.list.time(one)),
+        judge(frames, sight) {
+          const own = episodes.of(frames)
+          const series = { client, apiKey, error, resends: unique(own.flatMap(({ resends }) => resends)) }
+          const failed = own.flatMap((one) => one.failed)
+          return {
             ...describeRetries(model, series, judgeRetries(model, sight, series, frames), frames),
             targets: failed.length > 0 ? failed : undefined,
-          }),
-        }
-      })
+          }
+        },
+      }))
     },
   }
 }
@@ -118,6 +135,7 @@ function describeRetries(
     severity: isSerious ? 'warning' : 'info',
     outcome: isRepaired ? repaired : 'failed',
     error: error?.code,
+    alike: allClients(`retried ${apiName(apiKey)} after ${after}`),
     what: retried + (isRepaired ? success : ''),
     advice: isSerious ? adviseFor(client, advice) : '',
     evidence: [

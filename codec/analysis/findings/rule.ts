@@ -9,12 +9,12 @@ import type { FrameList } from '../../conversation/frame-list.ts'
 import { traitsOf } from '../api-traits.ts'
 import type { FrameError, FrameFacts } from '../facts/frame-facts.ts'
 import type { ClusterModel } from '../model/model.ts'
-import type { Session } from '../model/parties.ts'
+import type { Client, Session } from '../model/parties.ts'
 import type { Partition } from '../model/partitions.ts'
 import type { SeenFrame } from '../model/seen-frame.ts'
 import type { ConversationNotes } from '../notes.ts'
 import type { OpenedBatch } from '../facts/frame-details.ts'
-import type { FindingDraft, Finding, FindingVerdict, RuleResult, ScopedFinding } from './finding-log.ts'
+import type { Finding, FindingDraft, FindingVerdict, Likeness, RuleResult, ScopedFinding } from './finding.ts'
 import type { Reader } from '../model/readers.ts'
 import { isRetriable } from '../model/retries.ts'
 import type { Sight } from '../model/sight.ts'
@@ -33,7 +33,7 @@ export interface RuleContext {
   readonly listenerOf: (session: Session) => string
   /** Records that a Produce request with acks=0 has likely failed. */
   readonly markLost: (request: number) => void
-  /** Records an occurrence. Those of one client with the same key are one finding; with `isShared`, those of all clients. */
+  /** Records an occurrence. Those of one client with the same key are judged together; with `isShared`, those of all clients. */
   readonly report: (
     at: Pick<SeenFrame, 'session' | 'index'>,
     key: string,
@@ -79,7 +79,7 @@ export const isStormAfter = ({ code, start, scope }: ScopedFinding, time: number
   code === 'request-storm' && start >= time - STORM_LEAD_MICROS && (scope.isLookup || scope.isFailing)
 
 /** Whether a client gets this finding because `cause` keeps failing its connections. */
-export function isReconnectSymptom(finding: ScopedFinding, cause: Finding): boolean {
+export function isReconnectSymptom(finding: ScopedFinding, cause: ScopedFinding): boolean {
   if (finding.client !== cause.client || !isWithinMargin(finding, cause.start, cause.end)) return false
   if (finding.code === 'retries') return finding.error === undefined
   return hasCode(finding, 'closed-by-broker', 'producer-churn') || isStormAfter(finding, cause.start)
@@ -98,6 +98,10 @@ export function isBrokerSymptom(finding: ScopedFinding, time: number): boolean {
     isStormAfter(finding, time)
   )
 }
+
+/** Whether it takes seconds of waiting, which a quick handover or a short stall does not cause. */
+export const needsLongWait = (finding: ScopedFinding): boolean =>
+  hasCode(finding, 'consumer-lag', 'consumer-stalled', 'open-transaction', 'session-timed-out', 'slow-rebalance')
 
 /** False if the finding is at another broker, and about partitions that are known to have no replica on `node`. */
 export function mayDependOn(
@@ -124,6 +128,7 @@ interface LastingFailure {
   readonly evidence: Claims
   readonly path?: string | undefined
   readonly explains?: FindingVerdict['explains']
+  readonly alike?: Likeness
 }
 
 export const failureDraft = ({
@@ -131,6 +136,7 @@ export const failureDraft = ({
   advice,
   evidence,
   path,
+  alike,
   explains = isReconnectSymptom,
 }: LastingFailure): FindingDraft => ({
   path,
@@ -140,6 +146,7 @@ export const failureDraft = ({
     what: what(),
     advice,
     evidence,
+    alike,
     explains,
   }),
 })
@@ -160,14 +167,35 @@ export const isOnSameRead = (a: ScopedFinding, b: ScopedFinding): boolean =>
 /** `once`, `twice`, `3 times`. */
 export const formatTimes = (count: number): string => ['once', 'twice'][count - 1] ?? `${formatNumber(count)} times`
 
-/** One finding covers the partitions of a client that have the same key. */
-export const byClientAnd = <Item extends { readonly reader: Reader }>(
-  items: readonly Item[],
-  keyOf: (item: Item) => unknown,
-): Item[][] => groupBy(items, ({ reader }) => reader.client).flatMap((own) => groupBy(own, keyOf))
-
 export const byClientAndTopic = <Item extends { readonly reader: Reader }>(items: readonly Item[]): Item[][] =>
-  byClientAnd(items, ({ reader }) => reader.partition.topic)
+  groupBy(items, ({ reader }) => reader.client).flatMap((own) => groupBy(own, ({ reader }) => reader.partition.topic))
+
+/** One result for each list. Where several are one incident, `describe` is called again with all their items. */
+export function describeEach<Item>(
+  lists: readonly (readonly Item[])[],
+  describe: (items: readonly Item[]) => RuleResult,
+): RuleResult[] {
+  const merge = (results: readonly RuleResult[]): RuleResult => describe(results.flatMap((one) => itemsOf.get(one)!))
+  const itemsOf = new Map<RuleResult, readonly Item[]>(lists.map((items) => [{ ...describe(items), merge }, items]))
+  return [...itemsOf.keys()]
+}
+
+/** For results whose clients all did the same. `deed` is in the past tense, which fits one client and many. */
+export const allClients = (deed: string, origin?: unknown): Likeness => ({
+  kind: deed,
+  origin,
+  sentence: ({ clients }) => `${clients} ${deed}.`,
+})
+
+/** The instances of an application have client ids that differ in a number, or in a UUID. */
+export const applicationOf = ({ name }: Client): string => name.replace(/[\da-f-]{32,36}$|\d{1,20}$/i, '')
+
+/** The consumers of a group share their faults. */
+export const groupOf = ({ progress, client }: Reader): string => progress.group ?? client.group ?? applicationOf(client)
+
+/** Whether `other` is at the time of `self`. What has no cause takes its effects at any time, as a retry can come late. */
+export const isInEpisodeOf = (other: ScopedFinding, self: ScopedFinding): boolean =>
+  self.cause === null || overlaps(other, self)
 
 /** `a-0, b-0`; or, if that would not name all, `9 partitions of 4 topics (a-0, a-1, b-0 and 6 more)`. */
 export function formatPartitions(partitions: readonly Partition[]): string {
@@ -183,7 +211,12 @@ export const isShortageEffect = (
   short: readonly Partition[],
   { error, start, scope }: ScopedFinding,
   from: number,
-): boolean => scope.touches(short) && start >= from && (isReplicaShortage(error) || error === ERROR.REQUEST_TIMED_OUT)
+  to = Infinity,
+): boolean =>
+  scope.touches(short) &&
+  start >= from &&
+  start <= to + EFFECT_MARGIN_MICROS &&
+  (isReplicaShortage(error) || error === ERROR.REQUEST_TIMED_OUT)
 
 /** A time in the capture: `9.3 s`. */
 export const formatTime = (time: number): string => `${(time / 1e6).toFixed(1)} s`

@@ -6,7 +6,8 @@
  * returns a plain value; a second words that value, with its evidence (`evidence.ts`). `earlyCommit` in `offsets.ts` is a
  * short example. A rule about single frames calls `report` from a hook; see `throttled` in `requests.ts`.
  * Ask `Sight` before you rely on something not being there, and give advice only for a cause whose test has passed.
- * Let `explains` compare scopes (`scope.ts`) and times, never wording.
+ * Let `explains` compare scopes (`scope.ts`) and times, never wording. Set `alike` if one incident can hit several clients or
+ * topics: `incidents.ts` joins their results.
  * `adviseFor` in `settings.ts` names settings as the client calls them.
  * 3. Test it in `rules.test.ts` on made-up traffic (codec/testdata/scene.ts), and describe it in docs/findings.md.
  * 4. Script the incident in scripts/kafka/incidents/faults.mjs, and record it with `npm run kafka:incidents -- NAME`.
@@ -30,6 +31,7 @@ import { earlyCommit, readAgain } from './offsets.ts'
 import { acks0ConnectionClosed, duplicateRecords, logTruncated } from './producers.ts'
 import { fetchHeld, noPartitions, startsAtEnd, topicCreated } from './quiet.ts'
 import { slowRebalance } from './rebalances.ts'
+import { slowReplication } from './replication.ts'
 import { throttled, unsupportedVersion } from './requests.ts'
 import { responseMismatch } from './responses.ts'
 import { retries } from './retries.ts'
@@ -46,7 +48,7 @@ import { offsetsSkipped } from './skips.ts'
 import { consumerStalled } from './stalls.ts'
 import { tlsFailed } from './tls.ts'
 import { topicDeleted } from './topics.ts'
-import { noResponse, slowBroker, slowReplication, slowRequest } from './waits.ts'
+import { noResponse, slowBroker, slowRequest } from './waits.ts'
 
 export const FINDING_RULES: Readonly<Record<FindingCode, FindingRule>> = {
   'broker-down': brokerDown,

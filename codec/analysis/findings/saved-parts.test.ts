@@ -19,7 +19,7 @@ import {
 } from '../../testdata/saved-parts.ts'
 import { parseFilter } from '../filter/filter.ts'
 import { firstFrameOf } from '../outcome.ts'
-import type { Finding } from './finding-log.ts'
+import type { Finding } from './finding.ts'
 
 const FOLDER = 'codec/testdata/incidents'
 const NAMES = listFolder(FOLDER).flatMap((file) => /^(.*)\.pcap\.gz$/.exec(file)?.[1] ?? [])
@@ -36,7 +36,10 @@ async function partOf(whole: Recording, text: string, save: typeof saveAsCli | t
 }
 
 function listAccusations(name: string, whole: Recording, part: Recording): string[] {
-  const isNew = (one: Finding) => !whole.findings.some(({ code, client }) => code === one.code && client === one.client)
+  const isNew = (one: Finding) =>
+    one.clients.some(
+      (client) => !whole.findings.some(({ code, clients }) => code === one.code && clients.includes(client)),
+    )
   const isAlarm = ({ severity }: Finding) => name.startsWith('healthy-') && severity !== 'info'
   return part.findings
     .filter((one) => isAlarm(one) || (OF_CONSUMERS.has(one.code) && isNew(one)))

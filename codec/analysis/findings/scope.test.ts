@@ -50,14 +50,14 @@ describe.each([
     expectLink(scene, 'partition-offline', 'error-response')
   })
 
-  it('a slow write and lag', () => {
+  it('a slow write does not explain lag', () => {
     const scene = new Scene()
     const writer = scene.connect('writer')
     writer.call(0, 'Metadata v9')
     const respond = writer.send(10, 'Produce v9', produce(ten))
     lag(onTopic(scene.connect(), topic), 100)
     respond(6000, produced(600))
-    expectLink(scene, 'slow-replication', 'consumer-lag')
+    expect(scene.findings()).toEqual(['warning consumer-lag', 'warning slow-replication'])
   })
 
   it('a redirect beside records, and a consumer that is stuck', () => {

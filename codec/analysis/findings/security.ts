@@ -7,7 +7,7 @@ import { bodyOf } from '../../conversation/message-body.ts'
 import { isTlsAlert } from '../facts/frame-facts.ts'
 import { type Session } from '../model/parties.ts'
 import { locateError } from './error-text.ts'
-import { failureDraft, isReconnectSymptom, type FindingRule, type SeenFrame } from './rule.ts'
+import { allClients, failureDraft, type FindingRule, isReconnectSymptom, type SeenFrame } from './rule.ts'
 import { familyOf, hasSetting, settingOf } from './settings.ts'
 import { isHandshake } from '../api-traits.ts'
 import { closeOf, inFrame, openingOf, step } from './evidence.ts'
@@ -30,6 +30,7 @@ export const tlsRequired: FindingRule = ({ list, listenerOf, report }) => {
     return report({ session, index: session.last }, session.broker, () =>
       failureDraft({
         what,
+        alike: allClients('connected without TLS to a listener that requires it'),
         advice: `${useProtocol(session, 'SSL or SASL_SSL', 'Turn on TLS')}, or use a plaintext listener.`,
         evidence: [
           step('A plaintext request', `${session.client} sends a request without TLS.`, inFrame(session.first, 'size')),
@@ -69,6 +70,7 @@ export const tlsToPlaintext: FindingRule = ({ listenerOf, report }) => ({
       failureDraft({
         what: () =>
           `A client at ${session.host} uses TLS with ${listenerOf(session)}, which is ${isPlaintext ? '' : 'likely '}a plaintext listener: the broker closed the connection after the ClientHello.`,
+        alike: allClients('used TLS with a listener that likely has none'),
         advice: `Connect with the security protocol ${protocol}, or to a TLS listener.`,
         evidence: [
           step('The client starts TLS', 'The client connects, and sends a TLS ClientHello.', openingOf(session)),
@@ -91,6 +93,7 @@ export const saslNotEnabled: FindingRule = ({ listenerOf, report }) => ({
     session.isExplained = true
     return report(frame, session.broker, () =>
       failureDraft({
+        alike: allClients('tried SASL on a listener without it'),
         what: () => `${session.client} tries SASL on ${listenerOf(session)}, where it is not enabled (${name}).`,
         advice: `${useProtocol(session, session.connection.tls ? 'SSL' : 'PLAINTEXT', 'Turn off SASL')}, or connect to a SASL listener.`,
         evidence: [
@@ -137,6 +140,7 @@ export const saslFailed: FindingRule = ({ list, listenerOf, report }) => {
       if (hasOtherNonce.has(session))
         return report({ session, index: frame.request }, 'nonce', () =>
           failureDraft({
+            alike: allClients('failed SASL authentication over the SCRAM nonce'),
             what: () =>
               `${client} failed SCRAM authentication at ${listenerOf(session)}: it returns another nonce than the broker sent, so its password was not checked.`,
             advice:
@@ -166,6 +170,7 @@ export const saslFailed: FindingRule = ({ list, listenerOf, report }) => {
           ? `Set ${settingOf(party, 'saslMechanism')} to ${mechanisms.join(' or ') || 'an enabled mechanism'}, or extend the broker's sasl.enabled.mechanisms.`
           : checkCredentials(session)
         return failureDraft({
+          alike: allClients(`failed SASL authentication with ${name}`),
           what: () => `${client} failed SASL authentication at ${listenerOf(session)} (${name}).${quote}`,
           advice,
           evidence: [
@@ -187,6 +192,7 @@ export const saslFailed: FindingRule = ({ list, listenerOf, report }) => {
       if (list.kind(last) !== 'sasl-token' && list.apiKey(last) !== API.SaslAuthenticate) return false
       return report({ session, index: last }, '', () =>
         failureDraft({
+          alike: allClients('likely failed SASL authentication'),
           what: () =>
             `${client} likely failed SASL authentication: ${listenerOf(session)} closed the connection after its token.`,
           advice: checkCredentials(session),
@@ -245,6 +251,7 @@ export const saslSessionExpired: FindingRule = ({ list, model: { parties }, list
               closeOf(session),
             ),
           ],
+          alike: allClients('did not re-authenticate'),
           explains: isReconnectSymptom,
         }
       },
@@ -259,6 +266,7 @@ export const saslRequired: FindingRule = ({ list, model: { parties }, listenerOf
     const likely = session.listener.security === 'sasl' ? '' : 'likely '
     session.isExplained = true
     const draft = failureDraft({
+      alike: allClients(`did not authenticate on a listener that ${likely}requires SASL`),
       what: () =>
         `${session.client} does not authenticate, but ${listenerOf(session)} ${likely}requires SASL: ${evidence}.`,
       advice: `${useProtocol(session, session.connection.tls ? 'SASL_SSL' : 'SASL_PLAINTEXT', 'Turn on SASL')}, with a mechanism and credentials.`,
@@ -302,7 +310,7 @@ export const saslRequired: FindingRule = ({ list, model: { parties }, listenerOf
       const lacksSasl = versions?.every((api) => api.apiKey !== API.SaslHandshake) === true
       if (lacksSasl && security !== 'sasl') return false
       // In a capture that begins later, the login is missing for another reason.
-      const isFromStart = session.connection.time !== list.time(session.first)
+      const isFromStart = session.connection.time !== list.time(session.first) && !session.connection.isOlderThanCapture
       const isStart =
         (apiKey === API.Metadata && isFromStart) ||
         (list.apiKey(session.first) === API.ApiVersions && apiKey !== API.ApiVersions)

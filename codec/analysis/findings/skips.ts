@@ -1,5 +1,5 @@
 /** Consumers that jump over records. */
-import { groupBy, maxBy, sumOf } from '../../bytes/lists.ts'
+import { groupBy, maxBy, sumOf, unique } from '../../bytes/lists.ts'
 import { formatCount } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { fieldPath } from '../model/observed.ts'
@@ -7,13 +7,13 @@ import type { Partition } from '../model/partitions.ts'
 import type { OffsetSkip, Reader } from '../model/readers.ts'
 import type { Sight } from '../model/sight.ts'
 import { inFrame, step } from './evidence.ts'
-import type { RuleResult } from './finding-log.ts'
-import { byIncident } from './incidents.ts'
+import type { RuleResult } from './finding.ts'
 import { isOutOfRange } from './offsets.ts'
-import { byClientAnd, type FindingRule, formatPartitions, isOnSameRead } from './rule.ts'
+import { byClientAndTopic, describeEach, type FindingRule, formatPartitions, groupOf, isOnSameRead } from './rule.ts'
 import { adviseFor, adviseToReadFromStart } from './settings.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { showsPosition } from '../api-traits.ts'
+import { formatSeveral } from './joined-finding.ts'
 
 interface Skip extends Omit<OffsetSkip, 'reason'> {
   readonly reason: OffsetSkip['reason'] | 'new-partition' | 'new-group'
@@ -21,17 +21,18 @@ interface Skip extends Omit<OffsetSkip, 'reason'> {
 }
 
 export const offsetsSkipped: FindingRule = ({ model }) => ({
-  review: (sight) =>
-    byClientAnd(
-      [...model.reads].flatMap((reader) => [
-        ...judgeSkips(model, sight, reader),
-        ...judgeNewPartition(model, sight, reader),
-      ]),
-      ({ reason, reader }) => `${reason} ${reader.progress.group ?? ''}`,
-    )
-      .flatMap((all) => byIncident(all, ({ reader, end }) => ({ topic: reader.partition.topic, start: end, end })))
-      .map((all) => describeSkips(model, all)),
+  review(sight) {
+    const skips = [...model.reads].flatMap((reader) => [
+      ...judgeSkips(model, sight, reader),
+      ...judgeNewPartition(model, sight, reader),
+    ])
+    return describeEach(groupBy(skips, kindOf).flatMap(byClientAndTopic), (all) => describeSkips(model, all))
+  },
 })
+
+/** Deleted records are missing for every group. The other reasons, and their remedies, belong to one. */
+const kindOf = ({ reason, reader }: Skip): string =>
+  reason === 'out-of-range' || reason === 'start' ? reason : `${reason} ${groupOf(reader)}`
 
 /** The members of a new group join within this time. */
 const GROUP_START_MICROS = 10e6
@@ -55,16 +56,22 @@ function isGroupStarting(
 }
 
 /** A seek is what remains when nothing else explains a jump. */
-function mayHaveOtherCause({ list }: ClusterModel, sight: Sight, reader: Reader, { reason, end }: OffsetSkip): boolean {
+function mayHaveOtherCause(
+  { list, topics }: ClusterModel,
+  sight: Sight,
+  reader: Reader,
+  { reason, end }: OffsetSkip,
+): boolean {
   const { client, progress, fetching } = reader
   const lacks = (...apis: number[]): boolean => !sight.keptAllOf(client, -Infinity, end, apis)
   // A log that omits the records does not show how far a consumer has come.
   if (list.withoutRecords.size > 0) return true
-  // A member keeps its position through a rebalance.
-  if (reason === 'start' && lacks(API.Fetch)) return true
+  // A member keeps its position through a rebalance, also one that it has reached before the capture.
+  if (reason === 'start' && (lacks(API.Fetch) || client.activity.lastOlderFetch > -Infinity)) return true
   if (progress.group !== undefined && !fetching.isGroupGuessed) return false
   // It can follow its group's offset. Fetch has a topic's id where commits have its name, and only Metadata joins them.
-  return lacks(API.OffsetFetch) || (client.group !== undefined && lacks(API.Metadata))
+  const lacksName = topics.unnamed.has(reader.partition.topic.name) || lacks(API.Metadata)
+  return lacks(API.OffsetFetch) || (client.group !== undefined && lacksName)
 }
 
 function judgeSkips(model: ClusterModel, sight: Sight, reader: Reader): Skip[] {
@@ -143,6 +150,8 @@ function describeSkips({ list }: ClusterModel, all: readonly Skip[]): RuleResult
   const targets = firsts.map((one) => `${one.reader.partition.name} to offset ${one.from}`).join(', ')
   const reset = `To read them, stop the group and reset only ${targets}. Later records there are then read again.`
   const recovery = lacksCommit ? `${reset} In future, ${prevention}.` : ''
+  const clients = unique(all.map((one) => one.reader.client.name))
+  const who = clients.length > 1 ? `, ${formatSeveral(clients, 'client')}` : ' it'
   const total = formatCount(
     sumOf(all, (one) => one.to - one.from),
     'offset',
@@ -150,8 +159,9 @@ function describeSkips({ list }: ClusterModel, all: readonly Skip[]): RuleResult
   return {
     severity: reason === 'seek' || reason === 'new-group' ? 'info' : 'error',
     outcome: 'lost',
+    alike: { kind: kindOf(all[0]!) },
     subject: { kind: 'partition', name: partition.name },
-    what: `${client.name} skipped ${formatCount(to - from, 'offset')} of ${partition.name}, from ${from} to ${to}, ${why}.${all.length > 1 ? ` In all it skipped ${total} of ${formatPartitions(firsts.map((one) => one.reader.partition))}.` : ''}`,
+    what: `${client.name} skipped ${formatCount(to - from, 'offset')} of ${partition.name}, from ${from} to ${to}, ${why}.${all.length > 1 ? ` In all${who} skipped ${total} of ${formatPartitions(firsts.map((one) => one.reader.partition))}.` : ''}`,
     advice: wasDeleted ? adviseFor(client, DELETED + rest) : recovery,
     evidence: [
       reason === 'new-partition'

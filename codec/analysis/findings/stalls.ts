@@ -1,5 +1,5 @@
 /** A consumer fetches the partitions that it owns. These are live members that do not. */
-import { groupBy, maxBy, sumOf } from '../../bytes/lists.ts'
+import { groupBy, maxBy, sumOf, unique } from '../../bytes/lists.ts'
 import { formatCount, formatDuration } from '../../bytes/quantities.ts'
 import type { Micros } from '../../conversation/units.ts'
 import type { Group, GroupMember } from '../model/members.ts'
@@ -11,9 +11,16 @@ import type { Reader } from '../model/readers.ts'
 import type { Sight } from '../model/sight.ts'
 import { hasCode } from './codes.ts'
 import { inFrame, step } from './evidence.ts'
-import type { RuleResult } from './finding-log.ts'
-import { byIncident } from './incidents.ts'
-import { type FindingRule, formatPartitions, formatTime, isOnSameRead, LONG_DELAY_MICROS } from './rule.ts'
+import type { RuleResult } from './finding.ts'
+import {
+  allClients,
+  describeEach,
+  type FindingRule,
+  formatPartitions,
+  formatTime,
+  isOnSameRead,
+  LONG_DELAY_MICROS,
+} from './rule.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { changesMembership, showsMembership, showsPosition } from '../api-traits.ts'
 
@@ -37,7 +44,7 @@ const MIN_STALL_MICROS = 15e6
 export const consumerStalled: FindingRule = ({ model }) => ({
   review(sight) {
     const readers = new Map(groupBy(model.reads, ({ client }) => client).map((own) => [own[0]!.client, own]))
-    return [...model.groups.all.values()].flatMap((group) =>
+    const lists = [...model.groups.all.values()].flatMap((group) =>
       [...group.current.values()].flatMap((member) => {
         const own = readers.get(member.session?.party as Client) ?? []
         const stalls = listOwned(model, group, member, own).flatMap(
@@ -46,13 +53,10 @@ export const consumerStalled: FindingRule = ({ model }) => ({
         const stuck = isWorkingOffBuffer(model, member, own)
           ? stalls.filter(({ reader }) => !hasBuffer(reader))
           : stalls
-        // A member that fetches nothing has one fault, however many topics it owns.
-        const isActive = findActive(model, own, member.lastAccepted ?? 0) !== undefined
-        return groupBy(stuck, ({ partition }) => isActive && partition.topic)
-          .flatMap((all) => byIncident(all, ({ partition, start }) => ({ topic: partition.topic, start, end: start })))
-          .map((all) => describeStall(model, all, own))
+        return groupBy(stuck, ({ partition }) => partition.topic)
       }),
     )
+    return describeEach(lists, (all) => describeStall(model, all, readers.get(all[0]!.member.session!.party) ?? []))
   },
 })
 
@@ -116,6 +120,10 @@ const canEndStall = (apiKey: number): boolean =>
 const sawStall = (sight: Sight, client: Client, start: Micros, end: Micros): boolean =>
   sight.sawAllOf(client, start, end, canEndStall) && sight.keptAllOf(client, end, Infinity, showsMembership)
 
+/** A Fetch need not name a partition: it can have a topic id without a name, or a session from before the capture. */
+const mayFetchUnnamed = ({ topics }: ClusterModel, { activity }: Client, since: Micros): boolean =>
+  topics.unnamed.size > 0 || activity.lastOlderFetch >= since
+
 function judgeStall(
   model: ClusterModel,
   sight: Sight,
@@ -133,10 +141,10 @@ function judgeStall(
   if (idle < Math.max(MIN_STALL_MICROS, 2 * (reader?.fetching.longestPause ?? 0))) return undefined
   if (partition.leader.value === NO_LEADER || !sawStall(sight, client, start, end)) return undefined
   const isCertain = serversOf(partition)?.every((node) => sight.seesBroker(client, node)) === true
-  // Fetches by a topic id that has no name could be for this partition.
-  const wouldBeSeen = isCertain && model.topics.unnamed.size === 0
+  const wouldBeSeen = isCertain && !mayFetchUnnamed(model, client, start)
   // A capture can be cut to some connections. Those with the partition's new records, or with other fetches, are a sign against that.
   const isInUse = partition.logEndOffset.time > start || client.activity.apis.some(({ apiKey }) => apiKey === API.Fetch)
+
   const isSeen = reader ? hasStoppedByItself(model, reader) : wouldBeSeen && isInUse
   if (!isSeen) return undefined
   const waiting = countWaiting(partition, reader?.position.value, committed?.value)
@@ -212,13 +220,18 @@ function describeStall(model: ClusterModel, all: readonly Stall[], readers: read
     subject: { kind: 'partition', name: partition.name },
     start,
     end,
+    alike: {
+      ...allClients(`of group ${group.name} owned partitions without fetching them`),
+      span: { start: first.start, end: last },
+    },
     what: `${client} ${stop}. ${owns}.${progress}${behind}${active ? ` It goes on fetching ${active.partition.name}.` : ''}`,
     advice: isFetcher || isAlarm ? advice : '',
     evidence: [
       step('The consumer does not fetch', `${client} ${stop}.`, member.assignment.at(), position, inFrame(lastFetch)),
       ...later,
     ],
-    frames: [reader ? lastFetch : member.frames.accepted],
+    frames: reader ? unique([lastFetch, reader.lastFetch]) : [member.frames.accepted],
+    count: 1,
     path: 'header',
     targets: all.map((one) => one.partition),
     explains: (other, self) => hasCode(other, 'consumer-lag', 'read-again') && isOnSameRead(other, self),

@@ -3,7 +3,7 @@ import { setBounded } from '../../conversation/bounded-collections.ts'
 import { capitalise, formatCount, formatNames } from '../../bytes/quantities.ts'
 import type { TlsFailure } from '../../net/byte-stream.ts'
 import type { Session } from '../model/parties.ts'
-import type { FindingRule } from './rule.ts'
+import { allClients, type FindingRule } from './rule.ts'
 import { type Claims, closeOf, openingOf, step } from './evidence.ts'
 
 interface Alert {
@@ -142,6 +142,7 @@ export const tlsFailed: FindingRule = ({ list, model, listenerOf, report }) => {
           subject,
           what,
           advice,
+          alike: { ...allClients('failed in the TLS handshake'), kind: [failure.by, failure.alert].join() },
           evidence: proveFailures(what, sessions),
           ...(end === undefined ? {} : { end }),
         } as const

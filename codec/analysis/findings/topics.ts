@@ -4,8 +4,10 @@ import { ERROR } from '../../catalog/api-keys.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { MAX_STALE_MICROS, type TopicEnd } from '../model/topic-ends.ts'
 import { type Claim, type Claims, inFrame, sentences, step } from './evidence.ts'
-import type { RuleResult, ScopedFinding } from './finding-log.ts'
+import type { RuleResult, ScopedFinding } from './finding.ts'
 import { EFFECT_MARGIN_MICROS, type FindingRule, formatTime, isStormAfter, isWithinMargin } from './rule.ts'
+import { instant } from './episodes.ts'
+import { sessionAt } from './symptom.ts'
 
 const UNKNOWN_TOPIC_ERRORS: readonly (number | undefined)[] = [ERROR.UNKNOWN_TOPIC_OR_PARTITION, ERROR.UNKNOWN_TOPIC_ID]
 /** What clients get while the topic is gone, and when they bring its offsets and epochs to the new one. */
@@ -67,6 +69,13 @@ function describeEnd(model: ClusterModel, topicEnd: TopicEnd): RuleResult {
     subject: { kind: 'topic', name: topic.name },
     start,
     end,
+    alike: {
+      kind: deletion ? 'seen' : 'inferred',
+      origin: deletion && sessionAt(model, first).party,
+      span: instant(start),
+      sentence: ({ clients, subjects }) =>
+        deletion ? `${clients} deleted ${subjects} while in use.` : `Somebody likely deleted ${subjects} while in use.`,
+    },
     what: sentences(evidence),
     advice: isUsedAgain ? advice : '',
     seriousAdvice: advice,

@@ -57,6 +57,7 @@ const isOnSlowPath = ({
 }: Wait): boolean =>
   isAnswered &&
   fastest !== undefined &&
+  !fastest.hasOnlyPolls &&
   fastest.count >= MIN_PATH_RESPONSES &&
   fastest.latency >= MIN_PATH_LATENCY_MICROS
 

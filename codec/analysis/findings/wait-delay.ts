@@ -5,7 +5,7 @@ import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { MIN_WAIT_MICROS, type Wait } from '../model/waits.ts'
 import { hasCode } from './codes.ts'
-import type { Finding, ScopedFinding } from './finding-log.ts'
+import type { RuleResult, ScopedFinding } from './finding.ts'
 import {
   EFFECT_MARGIN_MICROS,
   formatTimes,
@@ -14,8 +14,11 @@ import {
   lengthOf,
   LONG_DELAY_MICROS,
   mayDependOn,
+  needsLongWait,
 } from './rule.ts'
 import { type Span, stallsOf } from './wait-causes.ts'
+import { sharedTime, spanOfAll, splitAtPauses } from './episodes.ts'
+import { isMoveSymptom } from './leader-moves.ts'
 
 /** How bad some waits are together. */
 export interface Delay extends Span {
@@ -46,6 +49,22 @@ export function judgeDelay(waits: readonly Wait[]): Delay {
 export const isNotable = ({ isLong, waits }: Delay): boolean =>
   isLong || waits.some(({ session }) => session.party.node === undefined)
 
+/** Describes waits that are notable, and lets the log do so again for those of single episodes. */
+export function describeWaits(waits: readonly Wait[], describe: (delay: Delay) => RuleResult): RuleResult[] {
+  const delay = judgeDelay(waits)
+  if (!isNotable(delay)) return []
+  const byRequest = new Map(waits.map((wait) => [wait.request, wait]))
+  const spanOf = (request: number): Wait => byRequest.get(request)!
+  return [
+    { ...describe(delay), series: { spanOf, judge: (requests) => describeWaits(requests.map(spanOf), describe)[0] } },
+  ]
+}
+
+/** Clients that time out, back off and wait again are still in the same trouble. */
+const MAX_CALM_MICROS = 30e6
+/** For adding its partitions, for its writes, for its end, and for its markers. */
+const MAX_WAITS_PER_TRANSACTION = 4
+
 export function formatDelay({ waits, longest, isOpen }: Delay): string {
   const bound = waits.length > 1 ? 'up to ' : ''
   return `${isOpen ? 'at least ' : bound}${formatDuration(lengthOf(longest))}`
@@ -66,7 +85,20 @@ export function describeDelay(model: ClusterModel, { waits, longest, start, end,
   const clients = new Set(waits.map(({ session }) => session.client))
   const isOwnClose = ({ code, session }: ScopedFinding): boolean =>
     code === 'closed-by-broker' && model.brokers.nodeAt(session.listener) === node
+  const stalled = stallsOf(waits)
+  const fillsMuchOf = (other: ScopedFinding): boolean =>
+    sumOf(stalled, (one) => Math.max(0, sharedTime(one, other))) >= lengthOf(other) / 2
   function isInReach(other: ScopedFinding, self: ScopedFinding): boolean {
+    // Records that wait for followers are above the high watermark, where they are no lag. Nor do they move a leader.
+    if (
+      self.code === 'slow-replication' &&
+      (hasCode(other, 'consumer-lag', 'consumer-stalled') || isMoveSymptom(other))
+    )
+      return false
+    if (needsLongWait(other) && !fillsMuchOf(other)) return false
+    // A transaction that outlasts several slow responses is not merely waiting for them.
+    if (other.code === 'open-transaction' && lengthOf(other) > MAX_WAITS_PER_TRANSACTION * lengthOf(longest))
+      return false
     // A client that waits sends fewer requests, not more.
     if (other.code === 'request-storm' && !other.scope.isFailing) return false
     if (clients.has(other.client) || other.scope.touches(self.scope.targets) || other.scope.sharesGroup(self.scope))
@@ -75,7 +107,8 @@ export function describeDelay(model: ClusterModel, { waits, longest, start, end,
     if (hasCode(other, 'consumer-lag', 'consumer-stalled', 'open-transaction')) return false
     return self.code === 'slow-broker' && mayDependOn(model, other, node)
   }
-  const endsTogether = (other: Finding): boolean =>
+  const periods = splitAtPauses(waits, (wait) => wait, MAX_CALM_MICROS).map(spanOfAll)
+  const endsTogether = (other: ScopedFinding): boolean =>
     other.code === 'slow-replication' && Math.abs(other.end - end) < MIN_WAIT_MICROS / 2
   return {
     severity: isLong ? 'warning' : 'info',
@@ -87,7 +120,7 @@ export function describeDelay(model: ClusterModel, { waits, longest, start, end,
     path: 'header',
     explains: (other: ScopedFinding, self: ScopedFinding): boolean =>
       (isLong || endsTogether(other)) &&
-      isWithinMargin(other, start, end + EFFECT_MARGIN_MICROS) &&
+      periods.some((one) => isWithinMargin(other, one.start, one.end + EFFECT_MARGIN_MICROS)) &&
       (isOwnClose(other) || (isBrokerSymptom(other, start) && isInReach(other, self))),
   } as const
 }

@@ -50,6 +50,8 @@ export class Activity {
   longestIdle = 0
   largestRequest = 0
   oldestConnection = 0
+  /** The time of its latest Fetch in a session from before the capture. That has partitions which no request names. */
+  lastOlderFetch = -Infinity
   /** Its Fetch responses with records. */
   deliveries = 0
   /** The ages of their first batches, where the capture has a clock. */

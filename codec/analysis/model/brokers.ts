@@ -15,11 +15,22 @@ export interface Advertised {
   readonly address: string
 }
 
-export interface Listing {
-  latest: FrameIndex
-  /** The responses before and at the drop, and the one that listed it again. */
-  drop?: { readonly listed: number; readonly frame: number; back?: number }
+/** A time in which Metadata did not list a broker: the responses before and at the drop, and the one that listed it again. */
+export interface Drop {
+  readonly listed: FrameIndex
+  readonly frame: FrameIndex
+  /** The time of the last Metadata response before the drop, with or without news. */
+  readonly listedUntil: number
+  back: FrameIndex | undefined
 }
+
+interface Listing {
+  latest: FrameIndex
+  readonly drops: Drop[]
+}
+
+/** Brokers learn of a change at different times, so their responses can contradict each other for this long. */
+const MAX_DISAGREEMENT_MICROS = 10e6
 
 export interface SharedAddress {
   readonly address: string
@@ -72,7 +83,7 @@ export class Brokers {
   /** The latest brokers that Metadata stopped listing: when it did, and when it last listed them. */
   readonly delistings: { readonly node: number; readonly time: number; readonly listed: number }[] = []
   /**
-   * By node: the latest Metadata response that had news and listed it, and the first that dropped it.
+   * By node: the latest Metadata response that had news and listed it, and its latest drops.
    * @internal
    */
   readonly listings = new Map<number, Listing>()
@@ -182,9 +193,17 @@ export class Brokers {
 
   #list(node: number, frame: number): void {
     const listing = this.listings.get(node)
-    if (!listing) return setBounded(this.listings, node, { latest: frame })
+    if (!listing) return setBounded(this.listings, node, { latest: frame, drops: [] })
     listing.latest = frame
-    if (listing.drop) listing.drop.back ??= frame
+    const drop = listing.drops.at(-1)
+    if (drop) drop.back ??= frame
+  }
+
+  #drop({ latest, drops }: Listing, { list, index, time }: SeenFrame): void {
+    const last = drops.at(-1)
+    const isSameDrop = last && time - list.time(last.back ?? index) < MAX_DISAGREEMENT_MICROS
+    if (isSameDrop) last.back = undefined
+    else pushBounded(drops, { listed: latest, frame: index, listedUntil: this.lastMetadata, back: undefined })
   }
 
   #findSharedAddresses(all: readonly Advertised[], frame: number): void {
@@ -196,7 +215,15 @@ export class Brokers {
         setBounded(this.sharedAddresses, normaliseAddress(address), { address, frame, brokers })
   }
 
-  #learnBrokers({ session: { listener }, facts, apiKey, details, time, index }: SeenFrame): void {
+  #learnBrokers(frame: SeenFrame): void {
+    const {
+      session: { listener },
+      facts,
+      apiKey,
+      details,
+      time,
+      index,
+    } = frame
     const all = advertisedIn(facts)
     for (const { node, address } of all) setBounded(this.#advertised, normaliseAddress(address), { node, by: listener })
     if (apiKey !== API.Metadata) return
@@ -212,7 +239,7 @@ export class Brokers {
       if (nodes.has(node)) continue
       pushBounded(this.delistings, { node, time, listed: this.lastMetadata })
       const listing = this.listings.get(node)
-      if (listing && isSameCluster) listing.drop ??= { listed: listing.latest, frame: index }
+      if (listing && isSameCluster) this.#drop(listing, frame)
     }
     for (const node of nodes) this.#list(node, index)
     this.#findSharedAddresses(all, index)

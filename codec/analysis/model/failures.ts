@@ -69,7 +69,9 @@ export class Failures {
       open.delete(subject)
     }
     const fail = (subject: FailureSubject, code?: number): void => {
-      const start = frame.request < 0 ? time : frame.list.time(frame.request)
+      // A long poll has not failed while it waits for records.
+      const start =
+        frame.request < 0 ? time : Math.min(time, frame.list.time(frame.request) + 1000 * (asked?.facts.maxWait ?? 0))
       const failure = open.get(subject) ?? { subject, start, end: time, attempts: 0, repairedAt: undefined }
       if (failure.attempts++ === 0) setBounded(open, subject, failure)
       else if (start - failure.end > MAX_BACKOFF_MICROS) failure.start += start - failure.end

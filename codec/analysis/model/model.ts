@@ -158,6 +158,8 @@ export class ClusterModel {
     if (apiKey >= 0 && !facts.isOneWay && !isCopy && !asked!.writes?.length)
       this.retryCause = this.#retries.takeRequest(frame)
     if (!this.#followsAll) return
+    // A request without a response shows its partitions too, with or without history.
+    if (apiKey !== API.Fetch && apiKey !== API.Produce) for (const row of asked!.rows) this.partitions.of(row)
     if (apiKey === API.Fetch) this.reads.takeFetchRequest(frame)
     else if (traitsOf(apiKey).groupProtocol) this.groups.takeRequest(frame)
     else this.activities.takeRequest(frame)

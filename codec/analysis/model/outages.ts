@@ -38,7 +38,7 @@ export const SYN_TIMEOUT_MICROS = 1e6
 /** A partition without a success in this time before an outage was idle. */
 const MAX_IDLE_MICROS = 5e6
 /** A broker that shuts down hands its partitions over within this time before it closes its connections. */
-const MAX_SHUTDOWN_MICROS = 30e6
+export const MAX_SHUTDOWN_MICROS = 30e6
 
 export function findOutages(model: ClusterModel): Outage[] {
   const { list, parties, brokers } = model

@@ -40,10 +40,10 @@ export interface Listener {
    */
   promptResponses?: number[]
   /**
-   * Its response with the lowest latency in microseconds, among `count` responses.
+   * Its response with the lowest latency in microseconds, among `count` responses. If all were long polls, it says nothing.
    * @internal
    */
-  fastest?: { frame: number; latency: number; count: number }
+  fastest?: { frame: number; latency: number; count: number; hasOnlyPolls: boolean }
 }
 
 export interface Software {
@@ -160,7 +160,11 @@ export class Parties {
   /** The software that each client id has named first. */
   readonly software = new Map<string, Software>()
   readonly #sessions: Session[] = []
+
   readonly #softwareByHash = new Map<number, Software | undefined>()
+
+  /** Has the clients of stand-ins. */
+  #standIns: Parties | undefined
 
   constructor(private readonly list: FrameList) {}
 
@@ -169,19 +173,40 @@ export class Parties {
     return this.list.connections.map((_, index) => this.sessionOf(index))
   }
 
+  /**
+   * Asking changes nothing. Until its first frame or its end, a connection can lack its client id, and even its direction.
+   * So it gets a stand-in, whose client and listener are not registered.
+   */
   sessionOf(index: number): Session {
     const connection = this.list.connections[index]!
     const known = this.#sessions[index]
     if (known?.connection === connection) return known
-    const address = endpointsOf(connection).broker
-    const listener = this.listeners.get(address) ?? {
-      address,
-      normal: normaliseAddress(address),
-      firstResponse: Infinity,
-      lastResponse: -Infinity,
-    }
-    this.listeners.set(address, listener)
+    return new Session(connection, this.#listenerOf(connection), (this.#standIns ??= new Parties(this.list)))
+  }
+
+  /**
+   * Call it at a connection's first frame, or at its end.
+   * @internal
+   */
+  register(index: number): Session {
+    const connection = this.list.connections[index]!
+    const known = this.#sessions[index]
+    if (known?.connection === connection) return known
+    const listener = this.#listenerOf(connection)
+    this.listeners.set(listener.address, listener)
     return (this.#sessions[index] = new Session(connection, listener, this))
+  }
+
+  #listenerOf(connection: Connection): Listener {
+    const address = endpointsOf(connection).broker
+    return (
+      this.listeners.get(address) ?? {
+        address,
+        normal: normaliseAddress(address),
+        firstResponse: Infinity,
+        lastResponse: -Infinity,
+      }
+    )
   }
 
   clientAt(host: string, id: string): Client {
@@ -193,7 +218,7 @@ export class Parties {
 
   /** Counts a frame of any kind, and returns its session. */
   take(index: number): Session {
-    const session = this.sessionOf(this.list.connection(index))
+    const session = this.register(this.list.connection(index))
     if (session.first < 0) {
       session.first = index
       session.party.connections++

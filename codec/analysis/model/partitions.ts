@@ -13,6 +13,7 @@ import type { SeenFrame } from './seen-frame.ts'
 import { type TopicEnd, TopicEnds } from './topic-ends.ts'
 import type { Acknowledged } from './truncations.ts'
 import { isReplicaShortage } from '../usual-errors.ts'
+import { isUnverified } from './verification.ts'
 
 export interface Topic {
   /** Its number in the `FactReader`, as in `PartitionRow.topic`. */
@@ -251,8 +252,8 @@ export class Partitions {
     const { listener } = frame.session
     const { leader = NO_LEADER, leaderEpoch, error } = row
     if (error === ERROR.NOT_LEADER_OR_FOLLOWER) partition.resigned = this.brokers.nodeAt(listener)
-    if (isReplicaShortage(error))
-      partition.shortOfReplicas ??= { frame: frame.index, field: 'ErrorCode', place: row.place, time: frame.time }
+    if (isReplicaShortage(error) && !partition.shortOfReplicas && !isUnverified(frame, row))
+      partition.shortOfReplicas = { frame: frame.index, field: 'ErrorCode', place: row.place, time: frame.time }
     if (leader !== NO_LEADER && leaderEpoch >= partition.leaderEpoch)
       this.#setLeader(frame, partition, row, leader, 'CurrentLeader.LeaderId')
     this.#ends.takeRow(frame, partition, row)?.forEach((former) => this.#restore(former))

@@ -53,7 +53,10 @@ export function checkJump(frame: SeenFrame, row: PartitionRow, cursor: Cursor, i
   const delivered = isShared ? progress.delivered : cursor.delivered
   const committed = progress.committed.value ?? -1
   if (delivered < 0) {
-    if (hasLookedUp && committed >= 0 && row.offset > committed) addSkip(frame, row, reader, committed, 'start')
+    // A member keeps its position through a rebalance.
+    const isResumed = row.offset === reader.position.value
+    if (hasLookedUp && !isResumed && committed >= 0 && row.offset > committed)
+      addSkip(frame, row, reader, committed, 'start')
   } else if (row.offset < delivered && row.offset !== cursor.delivered)
     addRewind(frame, row, reader, delivered, !isKnown)
   else if (row.offset > Math.max(delivered, cursor.delivered, committed)) {
@@ -89,6 +92,12 @@ export function noteOutcome(frame: SeenFrame, cursor: Cursor, row: PartitionRow,
   if (!early || early.delivery) return
   if (offset === early.position.value) early.delivery = fieldOf(frame, row, 'Records')
   else fetching.earlyCommit = undefined
+}
+
+/** A row for a partition that no captured request names, because its fetch session began before the capture. */
+export function noteDelivery(frame: SeenFrame, { reader }: Cursor, row: PartitionRow, delivered: number): void {
+  reader.position.infer(delivered, frame, 'Records', row)
+  reader.progress.delivered = Math.max(reader.progress.delivered, delivered)
 }
 
 /** A commit may trail the position. One that is ahead of it is a seek, unless the reader then goes on where it was. */

@@ -15,7 +15,16 @@ import type { SeenFrame } from './seen-frame.ts'
 import { UnnamedPartitions } from './unnamed-partitions.ts'
 import type { Writes } from './writes.ts'
 import { endingBy } from '../facts/transaction-endings.ts'
-import { addRewind, checkCommit, checkJump, type Cursor, describeStart, fieldOf, noteOutcome } from './positions.ts'
+import {
+  addRewind,
+  checkCommit,
+  checkJump,
+  type Cursor,
+  describeStart,
+  fieldOf,
+  noteDelivery,
+  noteOutcome,
+} from './positions.ts'
 import { GapCursor } from './sight.ts'
 
 interface Fetcher {
@@ -26,6 +35,8 @@ interface Fetcher {
   readonly caughtUp: Set<Cursor>
   lastResponse: FrameIndex
   run: FetchRun
+  /** Whether the request that began its fetch session was captured. */
+  isFromStart: boolean
   readonly gaps: GapCursor
   /** The first request after the latest that was left out, which can have moved any offset of the fetch session. */
   knownFrom: FrameIndex
@@ -58,7 +69,10 @@ export class Reads {
     }
     const fetcher = this.#fetcherOf(frame.session)
     if (fetcher.gaps.advance(frame.time, API.Fetch)) fetcher.knownFrom = frame.index
-    if (frame.details.sessionEpoch <= 0) fetcher.run = { last: -1 }
+    if (frame.details.sessionEpoch <= 0) {
+      fetcher.run = { last: -1 }
+      fetcher.isFromStart = true
+    } else if (!fetcher.isFromStart) frame.session.party.activity.lastOlderFetch = frame.time
     for (const row of rows) if (row.offset >= 0) this.#updatePosition(frame, fetcher, row)
     for (let at = 0; at < forgotten.length; at += 2) {
       const cursor = fetcher.cursors.get(this.partitions.find(forgotten[at]!, forgotten[at + 1]!)!)
@@ -80,6 +94,8 @@ export class Reads {
       const cursor = frame.asked && fetcher?.cursors.get(partition)
       if (cursor && cursor.awaited >= fetcher!.knownFrom)
         this.#handleFetchResult(frame, fetcher!, cursor, row, delivered)
+      else if (!cursor && delivered >= 0 && fetcher?.isFromStart === false)
+        noteDelivery(frame, newCursor(frame.session.party, partition), row, delivered)
     }
     if (!fetcher) return
     for (const { reader } of isWhole ? fetcher.caughtUp : []) {
@@ -208,6 +224,7 @@ export class Reads {
           caughtUp: new Set(),
           lastResponse: -1,
           run: { last: -1 },
+          isFromStart: false,
           gaps: new GapCursor(session),
           knownFrom: -1,
         }),

@@ -37,6 +37,11 @@ export class Transaction {
    * @internal
    */
   openedBy: number | undefined
+  /**
+   * The offset of the first captured batch of the current transaction in each partition.
+   * @internal
+   */
+  readonly firstOffsets = new Map<Partition, number>()
   /** The names of the partitions that have got its marker. */
   readonly marked = new Set<string>()
 
@@ -75,6 +80,19 @@ export class Transactions {
     return undefined
   }
 
+  /**
+   * The open transaction whose first batch in a partition has this offset.
+   * @internal
+   */
+  openAt(partition: Partition, offset: number): Transaction | undefined {
+    for (const transaction of this.all.values()) {
+      const { firstOffsets, state } = transaction
+      const first = firstOffsets.get(partition.alias ?? partition) ?? firstOffsets.get(partition)
+      if (first === offset && state.value === 'Ongoing') return transaction
+    }
+    return undefined
+  }
+
   takeRequest(frame: SeenFrame): void {
     const { apiKey, session, facts, asked } = frame
     const [id] = facts.groups
@@ -110,13 +128,14 @@ export class Transactions {
   }
 
   #handleWrites(frame: SeenFrame, transaction: Transaction): void {
-    for (const { outcome, partition, producerId, epoch } of frame.asked!.writes ?? []) {
+    for (const { outcome, partition, producerId, epoch, baseOffset } of frame.asked!.writes ?? []) {
       if (outcome !== 'stored') continue
       begin(frame, transaction, 'Responses')
       transaction.session = frame.session
       if (transaction.producerId.infer(producerId, frame, 'Responses'))
         setBounded(this.byProducerId, producerId, transaction)
       transaction.epoch.infer(epoch, frame, 'Responses')
+      if (!transaction.firstOffsets.has(partition)) transaction.firstOffsets.set(partition, baseOffset)
       const known = transaction.partitions.value ?? []
       if (known.length < MAX_PARTITIONS && !known.includes(partition))
         transaction.partitions.infer([...known, partition], frame, 'Responses')
@@ -166,6 +185,7 @@ const isCurrent = ({ epoch }: Transaction, body: Partial<ProducerFields>): boole
 function begin(frame: SeenFrame, transaction: Transaction, field: string): void {
   if (!transaction.state.infer('Ongoing', frame, field)) return
   transaction.marked.clear()
+  transaction.firstOffsets.clear()
   transaction.openedBy = frame.index
   transaction.began = frame.list.time(frame.request)
   transaction.partitions.infer([], frame, field)

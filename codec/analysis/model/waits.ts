@@ -51,9 +51,10 @@ export class Waits {
   takeResponse({ session, request, asked, time, index }: SeenFrame): void {
     if (!asked) return
     const latency = time - this.list.time(request)
-    const fastest = (session.listener.fastest ??= { frame: index, latency, count: 0 })
+    const fastest = (session.listener.fastest ??= { frame: index, latency, count: 0, hasOnlyPolls: true })
     if (latency < fastest.latency) Object.assign(fastest, { frame: index, latency })
     fastest.count++
+    if (asked.facts.maxWait === 0) fastest.hasOnlyPolls = false
     if (latency - 1000 * asked.facts.maxWait < MIN_WAIT_MICROS / 2) this.#samplePrompt(session.listener, index, time)
     if (latency < MIN_WAIT_MICROS) return
     // A response that lacks a packet has the time at which its connection ended.

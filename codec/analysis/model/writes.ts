@@ -44,6 +44,11 @@ export interface Write {
   error: FrameError | undefined
   /** Set if it is a retry, or was retried. */
   resend: Resend | undefined
+  /**
+   * The offset that its response gave it; -1 without one.
+   * @internal
+   */
+  baseOffset: number
   /** The base offsets at which it was stored or fetched. */
   offsets: number[] | undefined
   /**
@@ -172,6 +177,7 @@ export class Writes {
     write.outcome = 'stored'
     if (this.#unsettled.get(write.id) === write) this.#unsettled.delete(write.id)
     if (row.offset < 0) return
+    write.baseOffset = row.offset
     if (resend) {
       addOffset(write, row.offset, { frame: frame.index, field: 'BaseOffset', place: row.place })
       resend.storedAt = frame.time
@@ -217,6 +223,7 @@ export class Writes {
       outcome: 'unknown',
       error: undefined,
       resend: undefined,
+      baseOffset: -1,
       offsets: undefined,
       copies: undefined,
     }

@@ -4,7 +4,7 @@ import type { Connection } from '../../conversation/frame-list.ts'
 import type { ConversationAnalysis } from '../analysis.ts'
 import { isFirst } from '../exchanges.ts'
 import { findById } from '../findings/find-by-id.ts'
-import type { FindingSubject } from '../findings/finding-log.ts'
+import type { FindingSubject } from '../findings/finding.ts'
 import type { Session } from '../model/parties.ts'
 import type { Partition } from '../model/partitions.ts'
 import {

@@ -93,8 +93,8 @@ function forgetOutdated(model: ClusterModel, strip: OffsetStrip, after: number):
 /** Whether Metadata has stopped listing a broker of the ISR since the ISR was seen. */
 const hasDroppedReplica = ({ brokers }: ClusterModel, { isr }: OffsetStrip, after: number): boolean =>
   isr?.value.some((node) => {
-    const drop = brokers.listings.get(node)?.drop
-    return drop !== undefined && drop.frame > isr.frame && drop.frame <= after && (drop.back ?? Infinity) > after
+    const drop = brokers.listings.get(node)?.drops.findLast(({ frame }) => frame <= after)
+    return drop !== undefined && drop.frame > isr.frame && (drop.back ?? Infinity) > after
   }) === true
 
 /** Only a Fetch response has the high watermark, so it stands still once nobody fetches. */

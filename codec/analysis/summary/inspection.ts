@@ -105,7 +105,7 @@ export class Inspection {
     while (this.#nextConnection < connections.length) this.#open.push(this.#nextConnection++)
     const ended = this.#open
       .filter((index) => connections[index]!.isOpen !== true)
-      .map((index) => this.model.parties.sessionOf(index))
+      .map((index) => this.model.parties.register(index))
     this.#open = this.#open.filter((index) => connections[index]!.isOpen === true)
     for (const { connection, listener } of ended)
       if (connection.protocol === 'tls' && connection.isSilent !== true) listener.hasTls = true

@@ -1,7 +1,7 @@
 /** The summary of a whole conversation, as docs/json-output.md describes it. Programs depend on the names. */
 import type { SkippedCounts } from '../../net/skipped.ts'
 import { isFirst } from '../exchanges.ts'
-import type { Finding, FindingOutcome, FindingSubject, Occurrence } from '../findings/finding-log.ts'
+import type { Finding, FindingOutcome, FindingSubject, Occurrence } from '../findings/finding.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { type Coverage, measureCoverage } from '../../conversation/coverage.ts'
 import { listPartitions, type PartitionFigures } from './partition-table.ts'
@@ -16,6 +16,8 @@ export interface SummaryFinding {
   readonly code: string
   readonly severity: 'error' | 'warning' | 'info'
   readonly client: string
+  /** `client`, and all others that show the same. */
+  readonly clients: readonly string[]
   readonly count: number
   readonly subject: FindingSubject
   readonly outcome: FindingOutcome
@@ -148,6 +150,7 @@ function listFindings(list: FrameList, findings: readonly Finding[]): SummaryFin
       message: `${what} ${advice}`.trim(),
       advice,
       client,
+      clients: finding.clients,
       count,
       subject,
       start: list.hasTimes ? toSeconds(finding.start) : null,
