@@ -1,4 +1,5 @@
 /** The findings by severity, each with a way to step through its evidence. */
+import type { ReactNode } from 'react'
 import {
   describeChecked,
   FINDINGS_CAVEAT,
@@ -118,15 +119,31 @@ export function Effects({ effects }: { readonly effects: readonly Finding[] }) {
   )
 }
 
-/** A finding's sentence, with the client in bold: an id such as "old" would read like a word of the sentence. */
-function FindingSentence({ what, client }: Finding) {
-  const at = ` ${what}`.indexOf(` ${client} `)
-  if (at < 0) return <Phrase>{visibleText(what)}</Phrase>
-  return (
-    <Phrase>
-      {visibleText(what.slice(0, at))}
-      <b translate="no">{visibleText(client)}</b>
-      {visibleText(what.slice(at + client.length))}
-    </Phrase>
-  )
+/** A finding's sentence, with its clients in bold: an id such as "old" would read like a word of the sentence. */
+function FindingSentence({ what, clients }: Finding) {
+  const names = clients
+    .map((name) => ({ name, at: findName(what, name) }))
+    .filter(({ at }) => at >= 0)
+    .sort((a, b) => a.at - b.at)
+  const parts: ReactNode[] = []
+  let end = 0
+  for (const { name, at } of names) {
+    if (at < end) continue
+    parts.push(
+      visibleText(what.slice(end, at)),
+      <b key={at} translate="no">
+        {visibleText(name)}
+      </b>,
+    )
+    end = at + name.length
+  }
+  return <Phrase>{[...parts, visibleText(what.slice(end))]}</Phrase>
+}
+
+/** Where a sentence first has the name as a word, or -1. */
+function findName(sentence: string, name: string): number {
+  const text = ` ${sentence} `
+  for (let at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1))
+    if (/[ (]/.test(text.charAt(at - 1)) && /^[,.)]* /.test(text.slice(at + name.length))) return at - 1
+  return -1
 }
