@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { listDescribedSettings, SETTINGS_BY_OWNER } from '../../app/text/reference/settings.ts'
 import { listFolder } from '../../cli/process/folders.mjs'
-import { hasSetting, settingOf } from '../../codec/analysis/findings/settings.ts'
+import { hasSetting, settingOf } from '../../codec/analysis/findings/rules/settings.ts'
 import { type Setting, SETTINGS } from '../../codec/catalog/settings/client-names.ts'
 import type { SettingOwner } from '../../codec/catalog/settings/definition.ts'
 import { readKafkaDefinitions, readLibrdkafkaProperties, writeDefinitions } from './setting-definitions.ts'
@@ -59,7 +59,7 @@ it.each(['consumer', 'share', 'streams'])('the broker has the settings of the %s
 })
 
 it('names only settings that exist in the sentences of findings', () => {
-  const folder = new URL('../../codec/analysis/findings/', import.meta.url)
+  const folder = new URL('../../codec/analysis/findings/rules/', import.meta.url)
   const sentences = listFolder(folder)
     .filter((name) => /(?<!\.test|^settings)\.ts$/.test(name))
     .flatMap((name) => readFileSync(new URL(name, folder), 'utf8').split('\n'))

@@ -18,7 +18,7 @@ import { memoize, someOf, TEST_ALL } from '../../testdata/runs.ts'
 import { hasCode } from './codes.ts'
 import { sharedTime } from './episodes.ts'
 import { rankOf } from './finding.ts'
-import { isMoveSymptom } from './leader-moves.ts'
+import { isMoveSymptom } from './rules/leader-moves.ts'
 
 const CHUNKS = 12
 const CUTS = TEST_ALL ? [0.15, 0.3, 0.45, 0.6, 0.8] : [0.3, 0.6]

@@ -2,7 +2,7 @@
  * The rules for all findings, by their code. To add a finding:
  *
  * 1. Add its code to `codes.ts`, after the findings that can cause it and before those that it can cause.
- * 2. Write a `FindingRule` (`rule.ts`) in the file for its subject, and list it below. One function judges the model and
+ * 2. Write a `FindingRule` (`rule.ts`) in its subject's file in `rules/`, and list it below. One function judges the model and
  * returns a plain value; a second words that value, with its evidence (`evidence.ts`). `earlyCommit` in `offsets.ts` is a
  * short example. A rule about single frames calls `report` from a hook; see `throttled` in `requests.ts`.
  * Ask `Sight` before you rely on something not being there, and give advice only for a cause whose test has passed.
@@ -14,27 +14,27 @@
  * List the recording in codec/testdata/incidents/README.md and in `INCIDENTS` in cli/tests/incidents.test.ts, which fails for
  * a finding without one.
  */
-import { wrongAssignment } from './assignments.ts'
-import { brokerDown } from './brokers.ts'
+import { wrongAssignment } from './rules/assignments.ts'
+import { brokerDown } from './rules/brokers.ts'
 import type { FindingCode } from './codes.ts'
-import { advertisedListenerUnreachable, closedByBroker } from './connections.ts'
-import { consumerLag, openTransaction } from './consumers.ts'
-import { errorResponse } from './errors.ts'
-import { busyPolling, requestStorm } from './floods.ts'
-import { pollIntervalExceeded, rebalanceLoop, sessionTimedOut } from './groups.ts'
-import { instanceFenced, producerFenced, staleLeader } from './identities.ts'
-import { keyInTwoPartitions } from './keys.ts'
-import { partitionOffline, sharedAddress } from './leaders.ts'
-import { hotPartition, producerChurn, smallBatches } from './load.ts'
-import { malformedFrame } from './malformed.ts'
-import { earlyCommit, readAgain } from './offsets.ts'
-import { acks0ConnectionClosed, duplicateRecords, logTruncated } from './producers.ts'
-import { fetchHeld, noPartitions, startsAtEnd, topicCreated } from './quiet.ts'
-import { slowRebalance } from './rebalances.ts'
-import { slowReplication } from './replication.ts'
-import { throttled, unsupportedVersion } from './requests.ts'
-import { responseMismatch } from './responses.ts'
-import { retries } from './retries.ts'
+import { advertisedListenerUnreachable, closedByBroker } from './rules/connections.ts'
+import { consumerLag, openTransaction } from './rules/consumers.ts'
+import { errorResponse } from './rules/errors.ts'
+import { busyPolling, requestStorm } from './rules/floods.ts'
+import { pollIntervalExceeded, rebalanceLoop, sessionTimedOut } from './rules/groups.ts'
+import { instanceFenced, producerFenced, staleLeader } from './rules/identities.ts'
+import { keyInTwoPartitions } from './rules/keys.ts'
+import { partitionOffline, sharedAddress } from './rules/leaders.ts'
+import { hotPartition, producerChurn, smallBatches } from './rules/load.ts'
+import { malformedFrame } from './rules/malformed.ts'
+import { earlyCommit, readAgain } from './rules/offsets.ts'
+import { acks0ConnectionClosed, duplicateRecords, logTruncated } from './rules/producers.ts'
+import { fetchHeld, noPartitions, startsAtEnd, topicCreated } from './rules/quiet.ts'
+import { slowRebalance } from './rules/rebalances.ts'
+import { slowReplication } from './rules/replication.ts'
+import { throttled, unsupportedVersion } from './rules/requests.ts'
+import { responseMismatch } from './rules/responses.ts'
+import { retries } from './rules/retries.ts'
 import type { FindingRule } from './rule.ts'
 import {
   saslFailed,
@@ -43,12 +43,12 @@ import {
   saslSessionExpired,
   tlsRequired,
   tlsToPlaintext,
-} from './security.ts'
-import { offsetsSkipped } from './skips.ts'
-import { consumerStalled } from './stalls.ts'
-import { tlsFailed } from './tls.ts'
-import { topicDeleted } from './topics.ts'
-import { noResponse, slowBroker, slowRequest } from './waits.ts'
+} from './rules/security.ts'
+import { offsetsSkipped } from './rules/skips.ts'
+import { consumerStalled } from './rules/stalls.ts'
+import { tlsFailed } from './rules/tls.ts'
+import { topicDeleted } from './rules/topics.ts'
+import { noResponse, slowBroker, slowRequest } from './rules/waits.ts'
 
 export const FINDING_RULES: Readonly<Record<FindingCode, FindingRule>> = {
   'broker-down': brokerDown,

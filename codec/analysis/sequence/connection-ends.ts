@@ -3,7 +3,7 @@ import type { Connection } from '../../conversation/frame-list.ts'
 import { portOf } from '../../net/byte-stream.ts'
 import type { ConversationAnalysis } from '../analysis.ts'
 import { foldKindOf } from '../changes/changes.ts'
-import { nameAlert } from '../findings/tls.ts'
+import { nameAlert } from '../findings/rules/tls.ts'
 import type { Lanes } from './lanes.ts'
 
 /** Ports below are those of other services, which a capture can have too. */

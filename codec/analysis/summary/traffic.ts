@@ -6,7 +6,7 @@ import { type Exchange, firstFrameOf, hasFailed, latencyOf, waitOf } from '../ou
 import type { Listener, Session } from '../model/parties.ts'
 import type { Inspection } from './inspection.ts'
 import type { RecordLoad } from './record-loads.ts'
-import { describeClients } from '../findings/quiet.ts'
+import { describeClients } from '../findings/rules/quiet.ts'
 
 const MAX_EXACT_VALUES = 2048
 /** Each bucket is 1 % wider than the one before. The last begins at seven hours. */

@@ -1,0 +1,82 @@
+/** The moves of leaders that an outage explains: away from a broker before a controlled stop, and back after its return. */
+import { groupByKey } from '../../../bytes/lists.ts'
+import { ERROR } from '../../../catalog/api-keys.ts'
+import type { Micros } from '../../../conversation/units.ts'
+import type { ClusterModel } from '../../model/model.ts'
+import { MAX_SHUTDOWN_MICROS } from '../../model/outages.ts'
+import type { LeaderChange, Partition } from '../../model/partitions.ts'
+import type { ScopedFinding } from '../finding.ts'
+import { EFFECT_MARGIN_MICROS, lengthOf } from '../rule.ts'
+
+export const MOVE_ERRORS: readonly (number | undefined)[] = [
+  ERROR.NOT_LEADER_OR_FOLLOWER,
+  ERROR.FENCED_LEADER_EPOCH,
+  ERROR.UNKNOWN_LEADER_EPOCH,
+]
+/** The default of leader.imbalance.check.interval.seconds, and time to catch up. */
+const MAX_RETURN_MICROS = 360e6
+/** Between a move and the errors by which clients learn of it. */
+const MAX_NOTICE_MICROS = 15e6
+
+/** Whether clients get this finding when a partition's leader moves. */
+export const isMoveSymptom = ({ code, error }: Pick<ScopedFinding, 'code' | 'error'>): boolean =>
+  code === 'stale-leader' || MOVE_ERRORS.includes(error)
+
+interface Absence {
+  readonly node: number | null
+  readonly start: Micros
+  readonly end: Micros | undefined
+  /** Whether it led no partition in use when it stopped. */
+  readonly isControlled: boolean
+}
+
+export class OwnMoves {
+  /** When the broker began to hand its partitions over; without a handover, when it stopped. */
+  readonly start: Micros
+  readonly #own: ReadonlySet<LeaderChange>
+
+  constructor(
+    private readonly model: ClusterModel,
+    private readonly absence: Absence,
+  ) {
+    const { node, start, end = Infinity, isControlled } = absence
+    const { leaderChanges } = model.partitions
+    const away = leaderChanges.filter(({ from, time }) => isControlled && from === node && this.#isInShutdown(time))
+    const back = leaderChanges.filter(({ to, time }) => to === node && time > start && time < end + MAX_RETURN_MICROS)
+    const firstBack = [...groupByKey(back, ({ partition }) => partition).values()].map(([first]) => first!)
+    this.start = away[0]?.time ?? start
+    this.#own = new Set([...away, ...firstBack.filter(({ partition }) => (partition.replicas?.[0] ?? node) === node)])
+  }
+
+  /** For what begins before the stop or after the return. Undefined if the moves decide nothing. */
+  explain(other: ScopedFinding): boolean | undefined {
+    const { node, start, end = Infinity, isControlled } = this.absence
+    const isBrief = lengthOf(other) <= MAX_SHUTDOWN_MICROS
+    const isMeanwhile = other.start >= start && other.start <= end
+    const isNear = other.start > start - MAX_SHUTDOWN_MICROS && other.start < end + MAX_RETURN_MICROS
+    if (!isBrief || !isNear || isMeanwhile || !isMoveSymptom(other)) return undefined
+    const isAtBroker = this.model.brokers.nodeAt(other.session.listener) === node
+    // A capture need not show who has led a partition.
+    const isTurnedAway = isControlled && this.#isInShutdown(other.start) && isAtBroker
+
+    if (isAtBroker && this.#isLateNotice(other)) return true
+    const moves = this.model.partitions.leaderChanges.filter(
+      ({ partition, time }) => Math.abs(time - other.start) < MAX_NOTICE_MICROS && other.scope.touches([partition]),
+    )
+    if (isTurnedAway || moves.some((one) => this.#own.has(one))) return true
+    const isElsewhere = moves.length > 0 && moves.every(({ from, to }) => from !== node && to !== node)
+    return isElsewhere ? false : undefined
+  }
+
+  /** A client that seldom uses a partition learns only at its next request that the broker has lost it. */
+  #isLateNotice({ start, scope }: ScopedFinding): boolean {
+    const { node, end = Infinity } = this.absence
+    const wasLost = ({ leader }: Partition): boolean =>
+      leader.value !== node && leader.time >= this.start && leader.time < end + EFFECT_MARGIN_MICROS
+    return start > end && scope.partitions.some(wasLost)
+  }
+
+  #isInShutdown(time: Micros): boolean {
+    return time > this.absence.start - MAX_SHUTDOWN_MICROS && time <= this.absence.start
+  }
+}
