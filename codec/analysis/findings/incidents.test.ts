@@ -199,7 +199,7 @@ describe('a broker that Metadata drops', () => {
   })
 
   it('does not explain a write that has failed all along', () => {
-    const refused = (ms: number): Step => write(ms, -1, ERROR.REQUEST_TIMED_OUT)
+    const refused = (ms: number): Step => write(ms, -1, ERROR.NOT_ENOUGH_REPLICAS)
     const scene = play([refused(0), refused(59_000), ...absence(60_000), refused(120_000)], 1)
     expect(causesOf(scene).slice(0, 1)).toMatchObject([{ code: 'error-response', count: 3 }])
   })

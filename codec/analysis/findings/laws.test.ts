@@ -101,10 +101,12 @@ describe.each(someOf(ALL_CAPTURES, (path) => PINNED.test(path)))('%s', (path) =>
     const findings = (await wholeOf(path)).findings.filter(
       (one) => !hasCode(one, 'hot-partition', 'key-in-two-partitions', 'response-mismatch', 'malformed-frame'),
     )
-    // One error can hit three APIs, and one fault three brokers.
+    // One error can hit three APIs, and one fault three brokers. Each of these closes idle and busy connections.
     for (const alike of groupBy(findings, ({ code, error, cause }) => [code, error, cause].join()))
       for (const one of alike)
-        expect(alike.filter((other) => sharedTime(one, other) >= 0).length, one.what).toBeLessThanOrEqual(3)
+        expect(alike.filter((other) => sharedTime(one, other) >= 0).length, one.what).toBeLessThanOrEqual(
+          one.code === 'closed-by-broker' ? 6 : 3,
+        )
   })
 
   it('has no effect that its cause cannot have', async () => {

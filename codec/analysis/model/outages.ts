@@ -19,6 +19,8 @@ export interface Outage {
   readonly hasWorked: boolean
   /** Whether it had handed partitions over before, as in a controlled shutdown. */
   readonly hasHandedOver: boolean
+  /** Whether it led no partition in use when it stopped. A capture need not show the handover itself. */
+  readonly isControlled: boolean
   /** The connections that it closed, and the attempts that failed. */
   readonly closed: readonly Session[]
   readonly refused: readonly Session[]
@@ -135,6 +137,7 @@ function toOutage(model: ClusterModel, { after, before, closed, refused: failed 
     start,
     end: before < Infinity ? before : undefined,
     hasWorked,
+    isControlled: hasWorked && moved.length === 0 && stuck.length === 0,
     hasHandedOver: changes.some(({ time, to }) => time <= start && to !== NO_LEADER),
     offline: changes.flatMap(({ partition, to }) => (to === NO_LEADER ? partition : [])),
     isDoubtful,

@@ -72,7 +72,7 @@ export const brokerDown: FindingRule = ({ model }) => ({
       .flatMap(([node, { drops }]) => drops.flatMap((drop) => judgeDelisting(model, node, drop, waits) ?? []))
       .filter((one) => !outages.some((outage) => isSameAbsence(outage, one)))
     return [
-      ...judged.map((one) => describeOutage(model, one)),
+      ...judged.map((one) => describeOutage(model, one, new OwnMoves(model, one.outage, outages))),
       ...delistings.map((one) => describeDelisting(model, one)),
     ]
   },
@@ -241,7 +241,7 @@ function describeLeaderless({ outage: { offline, stuck }, isLong }: JudgedOutage
   return [claim('No leader was left for', leaderless), isLong && claim('No other broker took over', stuck)]
 }
 
-function describeOutage(model: ClusterModel, judged: JudgedOutage): RuleResult {
+function describeOutage(model: ClusterModel, judged: JudgedOutage, moves: OwnMoves): RuleResult {
   const { outage, isLong, isOffline, until } = judged
   const { listener, start, end, closed, refused, moved } = outage
   const name = model.brokers.nameOf(listener)
@@ -263,8 +263,6 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage): RuleResult {
   ]
   const isStillOffline = outage.offline.length > 0 && end === undefined
   const advice = isStillOffline ? START_BROKER : CHECK_BROKER
-  const isControlled = outage.hasWorked && moved.length === 0 && outage.stuck.length === 0
-  const moves = new OwnMoves(model, { ...outage, isControlled })
   const firstEffect = Math.min(moves.start, outage.hasHandedOver || isOffline ? start - EFFECT_MARGIN_MICROS : start)
   const harm = isOffline && end === undefined ? 'open' : 'delayed'
   return {
@@ -321,7 +319,7 @@ function describeDelisting(model: ClusterModel, delisting: Delisting): RuleResul
   const effects = [describeSuccession(model, delisting), describeShortage(delisting)]
   const evidence = [left, stalled, ...effects]
   const harm = isStillOffline ? 'open' : 'delayed'
-  const moves = new OwnMoves(model, { node, start, end, isControlled: false })
+  const moves = new OwnMoves(model, { node, start, end, isControlled: false }, [])
   const hasStalledFirst = stall !== undefined && stall.end <= time
   return {
     severity: isLong ? 'warning' : 'info',

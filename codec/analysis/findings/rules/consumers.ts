@@ -130,7 +130,7 @@ function describeGrowth({ list }: ClusterModel, all: readonly Growth[], isLatest
     client: client.name,
     start: first.time,
     end: last.time,
-    what: `${client.name} falls behind on ${where} its lag grew from ${from!} to ${to!} in ${formatDuration(length)}. It ${by} ${formatCount(rateOf(done), 'record')} a second while ${formatNumber(rateOf(arrived))} arrive.`,
+    what: `${client.name} falls behind on ${where} its lag grew from ${from!} to ${to!} in ${formatDuration(length)}. ${topics.length > 1 ? 'There it' : 'It'} ${by} ${formatCount(rateOf(done), 'record')} a second while ${formatNumber(rateOf(arrived))} arrive.`,
     advice: adviseFor(client, advice[findLagCause(growth, done) ?? 'unknown']),
     evidence: [
       step(

@@ -3,7 +3,7 @@ import { groupByKey } from '../../../bytes/lists.ts'
 import { ERROR } from '../../../catalog/api-keys.ts'
 import type { Micros } from '../../../conversation/units.ts'
 import type { ClusterModel } from '../../model/model.ts'
-import { MAX_SHUTDOWN_MICROS } from '../../model/outages.ts'
+import { MAX_SHUTDOWN_MICROS, type Outage } from '../../model/outages.ts'
 import type { LeaderChange, Partition } from '../../model/partitions.ts'
 import type { ScopedFinding } from '../finding.ts'
 import { EFFECT_MARGIN_MICROS, lengthOf } from '../rule.ts'
@@ -22,13 +22,13 @@ const MAX_NOTICE_MICROS = 15e6
 export const isMoveSymptom = ({ code, error }: Pick<ScopedFinding, 'code' | 'error'>): boolean =>
   code === 'stale-leader' || MOVE_ERRORS.includes(error)
 
-interface Absence {
-  readonly node: number | null
-  readonly start: Micros
-  readonly end: Micros | undefined
-  /** Whether it led no partition in use when it stopped. */
-  readonly isControlled: boolean
-}
+type Absence = Pick<Outage, 'node' | 'start' | 'end' | 'isControlled'>
+
+const isInShutdown = ({ isControlled, start }: Absence, time: Micros): boolean =>
+  isControlled && time > start - MAX_SHUTDOWN_MICROS && time <= start
+
+const isHandover = (absence: Absence, { from, time }: LeaderChange): boolean =>
+  from === absence.node && isInShutdown(absence, time)
 
 export class OwnMoves {
   /** When the broker began to hand its partitions over; without a handover, when it stopped. */
@@ -38,10 +38,12 @@ export class OwnMoves {
   constructor(
     private readonly model: ClusterModel,
     private readonly absence: Absence,
+    /** The outages of all brokers. */
+    private readonly all: readonly Absence[],
   ) {
-    const { node, start, end = Infinity, isControlled } = absence
+    const { node, start, end = Infinity } = absence
     const { leaderChanges } = model.partitions
-    const away = leaderChanges.filter(({ from, time }) => isControlled && from === node && this.#isInShutdown(time))
+    const away = leaderChanges.filter((move) => isHandover(absence, move))
     const back = leaderChanges.filter(({ to, time }) => to === node && time > start && time < end + MAX_RETURN_MICROS)
     const firstBack = [...groupByKey(back, ({ partition }) => partition).values()].map(([first]) => first!)
     this.start = away[0]?.time ?? start
@@ -50,19 +52,23 @@ export class OwnMoves {
 
   /** For what begins before the stop or after the return. Undefined if the moves decide nothing. */
   explain(other: ScopedFinding): boolean | undefined {
-    const { node, start, end = Infinity, isControlled } = this.absence
+    const { node, start, end = Infinity } = this.absence
     const isBrief = lengthOf(other) <= MAX_SHUTDOWN_MICROS
     const isMeanwhile = other.start >= start && other.start <= end
     const isNear = other.start > start - MAX_SHUTDOWN_MICROS && other.start < end + MAX_RETURN_MICROS
     if (!isBrief || !isNear || isMeanwhile || !isMoveSymptom(other)) return undefined
     const isAtBroker = this.model.brokers.nodeAt(other.session.listener) === node
     // A capture need not show who has led a partition.
-    const isTurnedAway = isControlled && this.#isInShutdown(other.start) && isAtBroker
+    const isTurnedAway = isInShutdown(this.absence, other.start) && isAtBroker
 
-    if (isAtBroker && this.#isLateNotice(other)) return true
     const moves = this.model.partitions.leaderChanges.filter(
       ({ partition, time }) => Math.abs(time - other.start) < MAX_NOTICE_MICROS && other.scope.touches([partition]),
     )
+    // In a rolling restart, the next broker hands its partitions to the one that is back.
+    const isNextHandover =
+      other.start > end && moves.some((move) => this.all.some((next) => next.start > end && isHandover(next, move)))
+    if (isNextHandover) return false
+    if (isAtBroker && this.#isLateNotice(other)) return true
     if (isTurnedAway || moves.some((one) => this.#own.has(one))) return true
     const isElsewhere = moves.length > 0 && moves.every(({ from, to }) => from !== node && to !== node)
     return isElsewhere ? false : undefined
@@ -74,9 +80,5 @@ export class OwnMoves {
     const wasLost = ({ leader }: Partition): boolean =>
       leader.value !== node && leader.time >= this.start && leader.time < end + EFFECT_MARGIN_MICROS
     return start > end && scope.partitions.some(wasLost)
-  }
-
-  #isInShutdown(time: Micros): boolean {
-    return time > this.absence.start - MAX_SHUTDOWN_MICROS && time <= this.absence.start
   }
 }
