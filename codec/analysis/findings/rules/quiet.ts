@@ -214,7 +214,10 @@ export const topicCreated: FindingRule = ({ model }) => ({
     const created = clients.flatMap((client) => listCreations(model, client)).filter(({ how }) => how === 'automatic')
     if (created.length === 0) return []
     const readers = [...model.reads].filter(({ lastFetch }) => lastFetch >= 0)
-    const emptyClients = readers.filter(({ client }) => client.activity.deliveries === 0 && client.node === undefined)
+    // One that was already reading can have got its records before the capture.
+    const isEmpty = ({ activity, node }: Client): boolean =>
+      activity.deliveries === 0 && activity.lastOlderFetch === -Infinity && node === undefined
+    const emptyClients = readers.filter(({ client }) => isEmpty(client))
     // Its consumer waits in vain, or another waits for the records that went to it.
     const leavesEmpty = ({ topic, client }: Creation): boolean =>
       emptyClients.some((one) => one.client === client) ||
