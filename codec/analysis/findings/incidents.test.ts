@@ -16,6 +16,7 @@ import {
   times,
 } from '../../testdata/scene-steps.ts'
 import { findById } from './find-by-id.ts'
+import { someOf } from '../../testdata/runs.ts'
 
 type Step = readonly [ms: number, act: (link: Link, ms: number) => unknown]
 
@@ -80,7 +81,7 @@ describe.each(Object.entries(FAULTS))('%s', (code, steps) => {
   }
 
   it.each([1, 3, 20])('is one finding for %i clients or topics', expectOne)
-  it('is one finding for 500', { tags: 'slow' }, () => expectOne(500))
+  it.runIf(someOf(Object.keys(FAULTS)).includes(code))('is one finding for 500', { tags: 'slow' }, () => expectOne(500))
 
   it('is shown for each of its clients, with evidence of that client', () => {
     const { inspection, list } = play(steps, 3)

@@ -209,14 +209,14 @@ export function formatPartitions(partitions: readonly Partition[]): string {
 /** Whether a finding is about writes that these partitions refused, or never finished, for lack of replicas. */
 export const isShortageEffect = (
   short: readonly Partition[],
-  { error, start, scope }: ScopedFinding,
+  other: ScopedFinding,
   from: number,
   to = Infinity,
 ): boolean =>
-  scope.touches(short) &&
-  start >= from &&
-  start <= to + EFFECT_MARGIN_MICROS &&
-  (isReplicaShortage(error) || error === ERROR.REQUEST_TIMED_OUT)
+  (isReplicaShortage(other.error) || other.error === ERROR.REQUEST_TIMED_OUT) &&
+  other.start >= from &&
+  other.start <= to + EFFECT_MARGIN_MICROS &&
+  other.scope.touches(short)
 
 /** A time in the capture: `9.3 s`. */
 export const formatTime = (time: number): string => `${(time / 1e6).toFixed(1)} s`

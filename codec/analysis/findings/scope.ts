@@ -20,6 +20,7 @@ export class Scope {
   readonly isFailing: boolean
   /** By topic name: the indices of its partitions, where undefined stands for all. */
   readonly #indices = new Map<string, Set<number | undefined>>()
+  #partitions: readonly Partition[] | undefined
 
   /** Without `targets`, it is about the topics that its frames name. */
   constructor(
@@ -51,11 +52,11 @@ export class Scope {
   }
 
   /** Its partitions, and all known ones of its whole topics. */
-  get partitions(): Partition[] {
-    return this.targets.flatMap((target) => {
+  get partitions(): readonly Partition[] {
+    return (this.#partitions ??= this.targets.flatMap((target) => {
       if (typeof target !== 'string') return target
       return [...(this.model.partitions.findTopic(this.#topicOf(target))?.partitions.values() ?? [])]
-    })
+    }))
   }
 
   /** Whether its requests only look for brokers, as clients do after any failure. */

@@ -290,8 +290,8 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage, moves: OwnMov
       if (other.code === 'log-truncated' && !heldLogOf(outage, other)) return false
       const isHarmless = !isLong && !isOffline && (outage.hasHandedOver || moved.length === 0)
       if (isHarmless && needsLongWait(other)) return false
-      const mayFollow = mayFollowLoss(model, other, outage.node ?? undefined, firstEffect)
-      return mayFollow && isWithinMargin(other, firstEffect, until + EFFECT_MARGIN_MICROS)
+      const isAtItsTime = isWithinMargin(other, firstEffect, until + EFFECT_MARGIN_MICROS)
+      return isAtItsTime && mayFollowLoss(model, other, outage.node ?? undefined, firstEffect)
     },
   }
 }

@@ -34,6 +34,7 @@ export class OwnMoves {
   /** When the broker began to hand its partitions over; without a handover, when it stopped. */
   readonly start: Micros
   readonly #own: ReadonlySet<LeaderChange>
+  readonly #byPartition: ReadonlyMap<Partition, readonly LeaderChange[]>
 
   constructor(
     private readonly model: ClusterModel,
@@ -46,6 +47,7 @@ export class OwnMoves {
     const away = leaderChanges.filter((move) => isHandover(absence, move))
     const back = leaderChanges.filter(({ to, time }) => to === node && time > start && time < end + MAX_RETURN_MICROS)
     const firstBack = [...groupByKey(back, ({ partition }) => partition).values()].map(([first]) => first!)
+    this.#byPartition = groupByKey(leaderChanges, ({ partition }) => partition)
     this.start = away[0]?.time ?? start
     this.#own = new Set([...away, ...firstBack.filter(({ partition }) => (partition.replicas?.[0] ?? node) === node)])
   }
@@ -61,9 +63,10 @@ export class OwnMoves {
     // A capture need not show who has led a partition.
     const isTurnedAway = isInShutdown(this.absence, other.start) && isAtBroker
 
-    const moves = this.model.partitions.leaderChanges.filter(
-      ({ partition, time }) => Math.abs(time - other.start) < MAX_NOTICE_MICROS && other.scope.touches([partition]),
-    )
+    const moves: LeaderChange[] = []
+    for (const partition of other.scope.partitions)
+      for (const move of this.#byPartition.get(partition) ?? [])
+        if (Math.abs(move.time - other.start) < MAX_NOTICE_MICROS) moves.push(move)
     // In a rolling restart, the next broker hands its partitions to the one that is back.
     const isNextHandover =
       other.start > end && moves.some((move) => this.all.some((next) => next.start > end && isHandover(next, move)))
