@@ -101,16 +101,26 @@ describe.each(someOf(NAMES.filter((name) => !name.includes('certificate'))))('%s
 it.each([
   ['broker-killed', 'value:0'],
   ['dead-consumer', 'records'],
-  ['healthy-backlog', '>20ms || -records'],
-  ['healthy-skip-backlog', 'time>1.63s'],
+
   ['healthy-leader-election', 'error'],
-  ['poll-interval-librdkafka', '-size>100B'],
+
   ['recreated', '-broker=127.0.0.1:33432 -Metadata'],
 ])('%s with the filter %s accuses nobody, thanks to its marks', async (name, filter) => {
   const whole = await open(name)
   const part = await partOf(whole, filter)
   expect(listAccusations(name, whole, part)).toEqual([])
   expect(listAccusations(name, whole, await openRecording(withoutMarks(part.file)))).not.toEqual([])
+})
+
+it.each([
+  ['healthy-backlog', '>20ms || -records'],
+  ['healthy-skip-backlog', 'time>1.63s'],
+  ['poll-interval-librdkafka', '-size>100B'],
+])('%s with the filter %s accuses nobody, even without its marks', async (name, filter) => {
+  const whole = await open(name)
+  const part = await partOf(whole, filter)
+  expect(listAccusations(name, whole, part)).toEqual([])
+  expect(listAccusations(name, whole, await openRecording(withoutMarks(part.file)))).toEqual([])
 })
 
 it.each([

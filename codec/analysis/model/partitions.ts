@@ -27,6 +27,8 @@ export interface Topic {
 /** A transaction with records in a log, and no marker after them so far. */
 export interface OpenTransaction {
   readonly producerId: number
+  /** @internal */
+  readonly producerEpoch: number
   readonly firstOffset: number
   readonly frame: number
   /** The timestamp of its first batch, in Unix ms. */

@@ -339,9 +339,9 @@ function nameSegments(firstFile: string, count: number): string {
 /** A marker can have the next epoch (KIP-890), so only the producer id matches it. */
 function followTransaction(partition: Partition, batch: BatchCursor, frame: number): void {
   const open = (partition.openTransactions ??= new Map())
-  const { producerId, baseOffset: firstOffset, maxTimestamp: timestamp } = batch
+  const { producerId, producerEpoch, baseOffset: firstOffset, maxTimestamp: timestamp } = batch
   if (batch.isControl) open.delete(producerId)
-  else if (!open.has(producerId)) open.set(producerId, { producerId, firstOffset, frame, timestamp })
+  else if (!open.has(producerId)) open.set(producerId, { producerId, producerEpoch, firstOffset, frame, timestamp })
 }
 
 /** The offset up to which the reader can read, if known. */

@@ -270,7 +270,7 @@ function describeOpenInFiles(logs: readonly Partition[]): RuleResult {
   const longest = maxBy(logs, openFor)
   const { name, scannedOffset } = longest
   const open = listOpen(longest)
-  const { producerId, firstOffset } = open[0]!
+  const { producerId, producerEpoch, firstOffset } = open[0]!
   const length = openFor(longest)
   const further = logs.filter((one) => one !== longest).map((one) => one.name)
   const elsewhere =
@@ -287,7 +287,8 @@ function describeOpenInFiles(logs: readonly Partition[]): RuleResult {
     client: '',
     subject: { kind: 'partition', name },
     what: `A transaction of producer ${producerId} is open at the end of these files: it began at offset ${firstOffset} of ${name}${length >= NOTABLE_TRANSACTION_MICROS ? `, ${formatDuration(length)} before the last batch` : ''}, and holds back ${formatCount(scannedOffset - firstOffset, 'offset')}.${others}${elsewhere}`,
-    alike: { kind: `producer ${producerId}`, maxGap: Infinity },
+    // A transaction has one epoch.
+    alike: { kind: `producer ${producerId}`, origin: producerEpoch, maxGap: Infinity },
     advice:
       "The transaction's end marker can be in a later segment. If there is none, try kafka-transactions.sh find-hanging.",
     evidence: [
