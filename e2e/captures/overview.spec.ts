@@ -52,7 +52,7 @@ test('a dead broker is one finding with its effects, beside the lanes and partit
   await page.getByText(/^\d effects$/).click()
   expect(await violations(page)).toEqual([])
   await page
-    .getByRole('button', { name: /Broker 3 reset a connection of order-api without responding to Produce/ })
+    .getByRole('button', { name: /Broker 3 closed 5 connections of order-api and order-reader without responding/ })
     .click()
   await page
     .getByRole('button', { name: /^Open the whole frame/ })

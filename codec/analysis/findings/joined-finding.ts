@@ -81,7 +81,7 @@ function findWorst(symptoms: readonly Symptom[]): Symptom {
   const { severity } = maxBy(symptoms, (one) => -rankOf(one))
   return maxBy(
     symptoms.filter((one) => one.severity === severity),
-    ({ start, end }) => end - start,
+    ({ start, end, result }) => result.alike?.weight ?? end - start,
   )
 }
 

@@ -330,6 +330,8 @@ function describeDrops(
     alike: {
       kind: `pending ${session.broker}`,
       origin: isTooLarge && !isRepaired,
+      // A write without a response matters most: it may or may not be stored.
+      weight: Number(list.apiKey(request) === API.Produce),
       sentence: ({ clients, count }) =>
         `${formatCloser(model, session)} closed ${formatCount(count, 'connection')} of ${clients} without responding to a request.`,
     },
