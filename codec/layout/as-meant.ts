@@ -15,8 +15,8 @@ import { Layout } from './layout.ts'
 import type { Problem } from './problem.ts'
 import type { NodeShape } from './shape.ts'
 
-/** Each offset is mapped by a walk through the changes. */
-const MAX_CHANGES = 256
+/** The row of each change is searched for on the page's own thread. */
+const MAX_CHANGES = 4096
 
 const EXTRA: NodeShape = { name: 'extra', type: '', region: 'frame', role: 'undecoded', code: 'none' }
 
@@ -77,6 +77,17 @@ function placeChanges(changes: readonly Splice[]): PlacedChange[] {
     })
 }
 
+/** The last change that begins at or before an offset of the fixed bytes. */
+function findChangeBefore(changes: readonly PlacedChange[], offset: number): PlacedChange | undefined {
+  let low = 0
+  for (let high = changes.length; low < high;) {
+    const middle = (low + high) >> 1
+    if (changes[middle]!.fixedStart <= offset) low = middle + 1
+    else high = middle
+  }
+  return changes[low - 1]
+}
+
 class MeantLayout extends Layout {
   readonly #written: Layout
   readonly #changes: readonly PlacedChange[]
@@ -105,7 +116,7 @@ class MeantLayout extends Layout {
 
   override start(row: number): number {
     const offset = this.tape.start(row)
-    const change = this.#changes.findLast(({ fixedStart }) => fixedStart <= offset)
+    const change = findChangeBefore(this.#changes, offset)
     if (!change) return offset
     if (offset < change.fixedEnd) return Math.min(change.start + offset - change.fixedStart, change.end)
     return this.#extraStarts.get(row) ?? change.end + offset - change.fixedEnd
