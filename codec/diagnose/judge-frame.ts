@@ -27,16 +27,22 @@ export interface Verdict extends Pick<LayoutVerdict, 'status' | 'violations'> {
 
 /** No rule is applied to bytes of another protocol, or to a body whose API is only a guess. */
 export function judgeDiagnosis(
-  { layout, spec, sure, foreign, severity, remarks }: Diagnosis,
+  { layout, spec, sure, foreign, severity, remarks, rootCause }: Diagnosis,
   decompressed: readonly Layout[],
   foundAs?: FrameSpec,
 ): LayoutVerdict {
-  const verdict = judgeLayout(layout, decompressed, foundAs)
+  const verdict = withoutShiftedFields(judgeLayout(layout, decompressed, foundAs), rootCause)
   const isMalformed =
     verdict.status === 'malformed' || isBroken(severity) || remarks.some(({ code }) => code === 'size-missing')
   if (!foreign && (sure || hasHeader(spec))) return isMalformed ? { ...verdict, status: 'malformed' } : verdict
   return { status: isMalformed ? 'malformed' : 'valid', violations: [] }
 }
+
+/** A batch header that lacks a field, or has one of the wrong width, breaks rules with values that nobody wrote. */
+const withoutShiftedFields = (verdict: LayoutVerdict, cause: RootCause | undefined): LayoutVerdict =>
+  cause?.facts.of === 'batch'
+    ? { ...verdict, violations: verdict.violations.filter(({ path }) => !path.includes('batch[')) }
+    : verdict
 
 /** A problem inside a nested format leaves the frame around it well-formed, but its reader still fails. */
 function describeNestedProblem(spaces: readonly Layout[]): string | undefined {

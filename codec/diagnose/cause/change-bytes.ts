@@ -11,6 +11,12 @@ const MAX_VERBATIM_CHANGE_BYTES = 16
 export const int32Bytes = (value: number): Uint8Array =>
   Uint8Array.of((value >>> 24) & 0xff, (value >>> 16) & 0xff, (value >>> 8) & 0xff, value & 0xff)
 
+export const writeInt32 = (start: number, value: number): Splice => ({
+  start,
+  end: start + 4,
+  bytes: int32Bytes(value),
+})
+
 export const int16Bytes = (value: number): Uint8Array => Uint8Array.of((value >>> 8) & 0xff, value & 0xff)
 
 /** Big-endian. */

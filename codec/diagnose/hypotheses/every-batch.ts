@@ -66,7 +66,7 @@ export function fixEveryBatch<T extends BatchFix>(
       const fixed = fix(site)
       if (fixed) {
         fixes.push({ ...fixed, site })
-        changes.push(...fixed.changes)
+        for (const change of fixed.changes) changes.push(change)
         growth += growthOf(fixed.changes)
       } else if (end <= start + MAGIC_OFFSET) break
       start = fixed?.end ?? end

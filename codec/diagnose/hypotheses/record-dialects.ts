@@ -1,5 +1,6 @@
 /** Reads records whose numbers were written in another form than a signed varint. */
 import { sameBytes } from '../../bytes/byte-arrays.ts'
+import type { Range } from '../../bytes/range.ts'
 import { isUtf8, utf8Decode } from '../../bytes/utf8.ts'
 import { unzigzag64, uvarintBytes, uvarlongAt, varintEnd, zigzag32 } from '../../bytes/varint.ts'
 import type { RecordHeader, RecordValue } from '../../records/value.ts'
@@ -38,7 +39,7 @@ export interface MisencodedNumber extends WrittenNumber {
 }
 
 export interface DialectRecords {
-  readonly records: readonly RecordValue[]
+  readonly records: readonly ReadRecord[]
   /** The numbers that were written in the dialect; never empty. */
   readonly misencoded: readonly MisencodedNumber[]
   /** The number of suspicious values. It decides between dialects that fit the same bytes. */
@@ -111,11 +112,13 @@ export function readRecordsInDialect(
     deltas.reduce((a, b) => Math.max(a, b), 0) === maxTimestampDelta,
   ]
   const doubts = found.reduce((sum, one) => sum + one.doubts, agrees.filter((one) => !one).length)
-  return { records, misencoded, doubts }
+  return { records: found, misencoded, doubts }
 }
 
 export interface ReadRecord {
   readonly record: RecordValue
+  /** Where its length is written. */
+  readonly length: Range
   readonly end: number
   readonly misencoded: readonly MisencodedNumber[]
   readonly doubts: number
@@ -137,8 +140,7 @@ class DialectReader {
 
   record(after: number): ReadRecord | undefined {
     try {
-      const record = this.#record(after)
-      return { record, end: this.pos, misencoded: this.#misencoded, doubts: this.#doubts }
+      return { ...this.#record(after), end: this.pos, misencoded: this.#misencoded, doubts: this.#doubts }
     } catch (error) {
       if (error !== DOES_NOT_FIT) throw error
       return undefined
@@ -212,7 +214,7 @@ class DialectReader {
     return { key: utf8Decode(key), value: this.#content('headers.valueLength') }
   }
 
-  #record(after: number): RecordValue {
+  #record(after: number): Pick<ReadRecord, 'record' | 'length'> {
     const offset = this.pos
     const length = this.#number('length')
     const start = this.pos
@@ -230,6 +232,7 @@ class DialectReader {
     }
     if (offsetDelta !== after + 1) this.#doubts++
     if (attributes !== 0) this.#doubts++
-    return { attributes, timestampDelta: BigInt(timestampDelta), offsetDelta, key, value, headers }
+    const record = { attributes, timestampDelta: BigInt(timestampDelta), offsetDelta, key, value, headers }
+    return { record, length: { start: offset, end: start } }
   }
 }

@@ -1,19 +1,24 @@
 /** Hypothesis: numbers in records were written in another form than a signed varint: all of them, or some. */
 import { int32At, int64At } from '../../bytes/numbers.ts'
-import { concat } from '../../bytes/byte-arrays.ts'
+import { type Splice, spliced } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'
-import { uvarintBytes, zigzag32 } from '../../bytes/varint.ts'
+import { encodeScalar } from '../../bytes/scalars.ts'
 import { BATCH_OFFSETS } from '../../records/batch-header.ts'
-import { encodeRecord } from '../../records/encode.ts'
 import { decodeRecordSet } from '../../records/record-set.ts'
-import type { RecordValue } from '../../records/value.ts'
 import { BATCH_HEADER, LOG_OVERHEAD } from '../../records/value.ts'
-import { int32Bytes } from '../cause/change-bytes.ts'
+import { growthOf, isEffective, writeInt32 } from '../cause/change-bytes.ts'
 import { decodesCleanly, severeProblems } from '../severe-problems.ts'
 import type { FixAttempt, Probe } from './probe.ts'
 import { LENGTH_FORMS, describeLengthForm } from '../../bytes/written-length.ts'
 import { resolvedSpec } from './header.ts'
-import type { Dialect, MisencodedNumber, DialectRecords, RecordNumber, RecordsPart } from './record-dialects.ts'
+import type {
+  Dialect,
+  MisencodedNumber,
+  DialectRecords,
+  ReadRecord,
+  RecordNumber,
+  RecordsPart,
+} from './record-dialects.ts'
 import { readRecordsInDialect, readValidPrefix } from './record-dialects.ts'
 import {
   type BatchFix,
@@ -125,15 +130,28 @@ function translate(bytes: Uint8Array, site: BatchSite, dialect: Dialect): (Batch
   const { start, end } = site
   const part = partOf(bytes, site)
   const read = readRecordsInDialect(bytes, part, readValidPrefix(bytes, part), dialect)
-  return read && { ...read, end, changes: [{ start, end, bytes: rewritten(bytes.subarray(start, end), read.records) }] }
+  if (!read) return undefined
+  const inRecords = read.records.flatMap(fixRecord)
+  const moved = inRecords.map((change) => ({ ...change, start: change.start - start, end: change.end - start }))
+  const batch = withCrc(spliced(bytes.subarray(start, end), moved))
+  const changes = [
+    writeInt32(start + BATCH_OFFSETS.length, batch.length - LOG_OVERHEAD),
+    writeInt32(start + BATCH_OFFSETS.crc, int32At(batch, BATCH_OFFSETS.crc)),
+    ...inRecords,
+  ]
+  return { ...read, end, changes: changes.filter((change) => isEffective(bytes, change)) }
 }
 
-/** The batch with these records, and with its length and checksum. */
-function rewritten(batch: Uint8Array, records: readonly RecordValue[]): Uint8Array {
-  const bytes = concat([batch.subarray(0, BATCH_HEADER), ...records.map((record) => encodeRecord(record))])
-  bytes.set(int32Bytes(bytes.length - LOG_OVERHEAD), 8)
-  return withCrc(bytes)
+/** Writes its misencoded numbers, and the length that follows from them. */
+function fixRecord(record: ReadRecord): Splice[] {
+  if (record.misencoded.length === 0) return []
+  const numbers = record.misencoded
+    .filter(({ name }) => name !== 'length')
+    .map(({ offset, end, right }) => ({ start: offset, end, bytes: varlongBytes(right) }))
+  return [{ ...record.length, bytes: varlongBytes(record.end - record.length.end + growthOf(numbers)) }, ...numbers]
 }
+
+const varlongBytes = (value: number): Uint8Array => encodeScalar('varlong', BigInt(value))
 
 /** Describes the mistake by the first number that has it. */
 function describeMistake(
@@ -144,7 +162,7 @@ function describeMistake(
   const first = misencoded[0]!
   const { value, right } = first
   const at = { offset: first.offset, end: first.end, path: `${batch}.${first.path}` }
-  const hex = hexEncode(uvarintBytes(zigzag32(right)), ' ')
+  const hex = hexEncode(varlongBytes(right), ' ')
   if (form === 'any') return { code: 'record-length-off', at, facts: { found: value, right, hex } }
   if (form === 'absent' && first.name === 'headerCount') return { code: 'header-count-missing', at, facts: { hex } }
   if (form === 'absent') return { code: 'field-missing', at, facts: { of: 'record', hex } }

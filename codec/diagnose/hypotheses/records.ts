@@ -9,7 +9,7 @@ import type { Problem } from '../../layout/problem.ts'
 import { BATCH_OFFSETS, MESSAGE_OFFSETS } from '../../records/batch-header.ts'
 import { BATCH_FIELDS } from '../../records/shapes.ts'
 import { BATCH_HEADER, CRC_START, LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
-import { int32Bytes, isEffective } from '../cause/change-bytes.ts'
+import { int32Bytes, isEffective, writeInt32 } from '../cause/change-bytes.ts'
 import { isEntryLengthProblem } from '../cause/strict-break.ts'
 import { severeProblems, isStructural } from '../severe-problems.ts'
 import { LITTLE_ENDIAN_BATCH_COST } from '../weights.ts'
@@ -24,8 +24,6 @@ import {
 } from './every-batch.ts'
 import { resolvedSpec } from './header.ts'
 import type { FixAttempt, Probe } from './probe.ts'
-
-const writeInt32 = (start: number, value: number): Splice => ({ start, end: start + 4, bytes: int32Bytes(value) })
 
 /** Where the first batch with a problem begins. Those before it are sound. */
 const startOfProblems = (probe: Probe): number =>

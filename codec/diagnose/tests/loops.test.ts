@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { concat, sameBytes } from '../../bytes/byte-arrays.ts'
 import { diagnose, encodeFrame, explanationTitle, formatExplanation, identifyFrames, spliced } from '../../index.ts'
 import { allPaths } from '../../layout/all-paths.ts'
+import { layoutAsMeant } from '../../layout/as-meant.ts'
 import { encodeBatch } from '../../records/encode.ts'
 import { encodeRecords } from '../../records/record-set.ts'
 import type { RecordBatch } from '../../records/value.ts'
@@ -11,6 +12,7 @@ import { layoutOf, recordedFrames, type SoundFrame } from '../../testdata/diagno
 import { encodeFaulty, type MistakeKind } from '../../testdata/faulty-encoder.ts'
 import { generateLoopTrials, judgeLoopCause, LOOP_GOALS, MAX_LOOP_SURE_AND_WRONG } from '../../testdata/loop-trials.ts'
 import { runs } from '../../testdata/runs.ts'
+import { judgeFrame } from '../judge-frame.ts'
 
 const times = <T>(length: number, make: (i: number) => T): T[] => Array.from({ length }, (_, i) => make(i))
 
@@ -117,6 +119,20 @@ describe.each([1, 3, 500])('in each of %i', (length) => {
     for (const words of [found.title, found.text]) expect(words.includes(`in ${length} place`)).toBe(length > 1)
   })
 
+  it('the fix of a record changes only its numbers', () => {
+    const [best] = diagnose(breakEvery(records(), /records\[\d+\]\.attributes$/, 'omit')).explanations
+    expect(best!.fix!.changes.filter(({ start, end }) => start === end)).toHaveLength(length)
+    expect(best!.fix!.changes.filter(({ bytes }) => bytes.length > 4)).toEqual([])
+  })
+
+  it('the frame is laid out as it was meant', () => {
+    const frame = metadata(length)
+    const { layout, explanations } = diagnose(breakEvery(frame, /IsrNodes\.length$/, 'classic'), frame.known)
+    const meant = layoutAsMeant(layout, layoutOf(frame), explanations[0]!.fix!.changes)!
+    const row = meant.row(`body.Topics[0].Partitions[${length - 1}].IsrNodes.length`)
+    expect([...meant.bytes.subarray(meant.start(row), meant.end(row))]).toEqual([0, 0, 0, 2])
+  })
+
   it('neighbours that can each be the missing one are named', () => {
     const { text, doubt } = explain(metadata(length), /LeaderId$/, 'omit')
     expect(doubt).toBe('others')
@@ -186,6 +202,12 @@ describe('a batch header', () => {
     expect(FIELDS).toHaveLength(13)
     for (const name of FIELDS)
       expect(explain(frame, inHeader(name), 'omit').text).toMatch(new RegExp(`${name}[\\w ,]* is missing`))
+  })
+
+  it('breaks no rule with the values that it has shifted', async () => {
+    const verdict = await judgeFrame(breakEvery(produce(3), inHeader('baseSequence'), 'omit'))
+    expect(verdict).toMatchObject({ status: 'malformed', violations: [] })
+    expect(verdict.message).toContain('Insert baseSequence as ff ff ff ff')
   })
 
   it('is sure of a field that its values single out', () => {

@@ -68,6 +68,8 @@ export interface SentenceContext {
   /** `body.ApiKeys, at 0x000a`. */
   readonly where: string
   readonly at: string
+  /** `ApiKeys`. */
+  readonly field: string
   readonly api: string
   readonly side: string
   readonly apiKey?: number
@@ -107,17 +109,19 @@ export const SENTENCES: Record<ExplanationCode, (context: SentenceContext) => Wo
     `These bytes have header v${facts.other}, which has no client id`,
     `Insert a client id, or ff ff for null, at ${at}`,
   ],
-  'field-missing': ({ facts, where }) => [
+  'field-missing': ({ facts, where, field }) => [
     `${where} is missing`,
-    isInBatch(facts) ? `Insert ${facts.hex}${thenUpdate(facts)}` : `Insert it; its default is ${facts.hex}`,
+    isInBatch(facts)
+      ? `Insert ${field} as ${facts.hex}${thenUpdate(facts)}`
+      : `Insert ${field}; its default is ${facts.hex}`,
   ],
   'uuid-form': ({ facts, where }) => [
     `${where} was written ${facts.written}, but a UUID is 16 bytes without a length`,
     `Write ${facts.hex}`,
   ],
-  'integer-width': ({ facts, where }) => [
+  'integer-width': ({ facts, where, field }) => [
     `${where} was written as ${facts.written}, but it is ${facts.own}`,
-    `Write ${facts.hex}${thenUpdate(facts)}`,
+    `Write ${field} as ${facts.hex}${thenUpdate(facts)}`,
   ],
   'surplus-bytes': ({ facts, at }) => [
     `The last field ends at ${at}, with ${plural(Number(facts.count), 'byte')} left over`,

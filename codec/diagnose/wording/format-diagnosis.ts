@@ -16,6 +16,7 @@ import type {
 import { WHOLE_FRAME_CODES } from '../diagnosis.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { isSizeChange } from '../cause/change-bytes.ts'
+import { fieldNameOf } from '../cause/sites.ts'
 import { type SentenceContext, SENTENCES, TITLES } from './explanation-texts.ts'
 
 const PROTOCOL_NAMES: Record<ForeignProtocol, (facts: ExplanationDetails) => string> = {
@@ -104,11 +105,10 @@ export const statesDoubt = (text: string): boolean => Object.values(DOUBTS).some
 
 /** The sentences on the first place of a mistake, then on its other places and on the neighbours that fit too. */
 function adviseOnCause(code: ExplanationCode, context: SentenceContext): Advice {
-  const { text, remedy } = toAdvice(SENTENCES[code](context))
+  const advice = toAdvice(SENTENCES[code](context))
   const places = countPlaces(code, context.facts)
   const repeats = places > 1 ? ` This mistake occurs in ${formatCount(places, 'place')}.` : ''
-  const likewise = places > 1 ? ` Do likewise in ${formatCount(places - 1, 'more place')}.` : ''
-  return { text: text + repeats + describeNeighbours(context.facts), ...(remedy && { remedy: remedy + likewise }) }
+  return { ...advice, text: advice.text + repeats + describeNeighbours(context.facts) }
 }
 
 function describeNeighbours({ orMissing, orResized }: ExplanationDetails): string {
@@ -180,7 +180,7 @@ function sentenceContext(
   apiKey?: number,
 ): SentenceContext {
   const at = `0x${hexDigits(offset)}`
-  return { facts, at, where: path === '' ? at : `${path} at ${at}`, api, side, apiKey }
+  return { facts, at, field: fieldNameOf(path), where: path === '' ? at : `${path} at ${at}`, api, side, apiKey }
 }
 
 /** The cause of the problems, as sentences. `best` is the explanation that it comes from, if there is one. */
