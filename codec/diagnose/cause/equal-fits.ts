@@ -13,21 +13,19 @@ export interface WithMisfit extends Explanation {
 
 const placesOf = ({ facts }: Explanation): number => Number(facts.places ?? 1)
 const gainOf = ({ score, misfit }: WithMisfit): number => score + misfit
-const rereadsElements = (one: Explanation): boolean => placesOf(one) > 1 || one.code === 'other-version'
 
 /**
- * A point more in each of 500 elements would outweigh any cost. So among the explanations that read every element anew,
- * the lead of a repeated mistake in plausible values counts for one element only.
+ * A point more in each of 500 elements would outweigh any cost. So the lead of a repeated mistake in plausible values
+ * counts for one element only.
  */
 export function withLeadPerElement<T extends WithMisfit>(explanations: readonly T[]): readonly T[] {
-  const [best] = explanations.filter(rereadsElements).sort((a, b) => b.score - a.score)
+  const [best] = explanations.toSorted((a, b) => b.score - a.score)
   if (!best || WHOLE_FRAME_CODES.has(best.code)) return explanations
   const shareOfOthers = 1 - 1 / placesOf(best)
-  return explanations.map((one) =>
-    rereadsElements(one)
-      ? { ...one, score: one.score + Math.round((gainOf(best) - gainOf(one)) * shareOfOthers) }
-      : one,
-  )
+  return explanations.map((one) => ({
+    ...one,
+    score: one.score + Math.round((gainOf(best) - gainOf(one)) * shareOfOthers),
+  }))
 }
 
 /**

@@ -140,7 +140,8 @@ class DialectReader {
 
   record(after: number): ReadRecord | undefined {
     try {
-      return { ...this.#record(after), end: this.pos, misencoded: this.#misencoded, doubts: this.#doubts }
+      const { record, length } = this.#record(after)
+      return { record, length, end: this.pos, misencoded: this.#misencoded, doubts: this.#doubts }
     } catch (error) {
       if (error !== DOES_NOT_FIT) throw error
       return undefined
@@ -173,7 +174,7 @@ class DialectReader {
 
   #note(name: RecordNumber, written: WrittenNumber, offset: number, right: number): void {
     const path = `records[${this.index}].${name.replace('headers', `headers[${this.#header}]`)}`
-    this.#misencoded.push({ ...written, name, path, offset, right })
+    this.#misencoded.push({ value: written.value, end: written.end, name, path, offset, right })
   }
 
   #varint(): number {

@@ -132,7 +132,11 @@ function translate(bytes: Uint8Array, site: BatchSite, dialect: Dialect): (Batch
   const read = readRecordsInDialect(bytes, part, readValidPrefix(bytes, part), dialect)
   if (!read) return undefined
   const inRecords = read.records.flatMap(fixRecord)
-  const moved = inRecords.map((change) => ({ ...change, start: change.start - start, end: change.end - start }))
+  const moved = inRecords.map((change) => ({
+    start: change.start - start,
+    end: change.end - start,
+    bytes: change.bytes,
+  }))
   const batch = withCrc(spliced(bytes.subarray(start, end), moved))
   const changes = [
     writeInt32(start + BATCH_OFFSETS.length, batch.length - LOG_OVERHEAD),
@@ -148,7 +152,14 @@ function fixRecord(record: ReadRecord): Splice[] {
   const numbers = record.misencoded
     .filter(({ name }) => name !== 'length')
     .map(({ offset, end, right }) => ({ start: offset, end, bytes: varlongBytes(right) }))
-  return [{ ...record.length, bytes: varlongBytes(record.end - record.length.end + growthOf(numbers)) }, ...numbers]
+  return [
+    {
+      start: record.length.start,
+      end: record.length.end,
+      bytes: varlongBytes(record.end - record.length.end + growthOf(numbers)),
+    },
+    ...numbers,
+  ]
 }
 
 const varlongBytes = (value: number): Uint8Array => encodeScalar('varlong', BigInt(value))
