@@ -52,7 +52,7 @@ export function toFinding(traffic: Traffic, incident: Incident, isWanted?: (one:
     evidence: proveSymptom(traffic, shown),
     clients: listClients(traffic, symptoms, all),
     ...spanOfAll(symptoms),
-    count: frames.length === all.length ? count : frames.length,
+    count: frames.length === all.length ? count : Math.min(count, frames.length),
     occurrences: frames.slice(0, MAX_LISTED_OCCURRENCES).map((position) => locate(model, position)),
     path: shown.result.path,
     seriousAdvice: result.seriousAdvice,

@@ -136,3 +136,16 @@ it('takes a failed verification for no lack of replicas', async () => {
   expect(text).toContain('Unable to verify')
   expect(text).not.toMatch(/few(?:er)? replicas/)
 })
+
+it('names the producer of a hung transaction where that is proven', async () => {
+  const [finding] = await onBusyCluster('hang')
+  expect(finding!.what).toMatch(/(?:It|On \S+, it) is transaction ledger-tx/)
+})
+
+it('counts no incident more often under a filter', async () => {
+  const inspection = new Inspection(new FrameList())
+  const chunks = inChunks(readPackets('codec/testdata/busy-cluster/rolling.pcap.gz'))
+  await readConversation({ name: 'recording', chunks }, inspection.list, { sink: inspection.add })
+  const outages = inspection.findings.report(({ frame }) => frame % 3 !== 0).filter(({ cause }) => cause === null)
+  expect(outages.map(({ count }) => count)).toEqual([1, 1, 1, 1])
+})

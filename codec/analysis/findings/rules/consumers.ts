@@ -200,14 +200,18 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
   const longest = maxBy(all, ({ heldBack }) => lengthOf(heldBack))
   const { client, partition } = longest.reader
   const { start, end, isOver, frames, stableOffset, source } = longest.heldBack
-  const [owner, isOrphan = false] = findHolder(model, longest) ?? []
+  const longestFirst = unique([longest, ...all])
+  // The write behind the longest wait can be older than the capture.
+  const proven = longestFirst.find((one) => findHolder(model, one)) ?? longest
+  const [owner, isOrphan = false] = findHolder(model, proven) ?? []
   const producer = owner?.session
   const who = `${producer?.client ?? 'a producer'}${isOrphan ? ', whose connection has closed' : ''}`
   const ownsAll = all.every((one) => findHolder(model, one)?.[0] === owner)
-  const whose = owner && `${ownsAll ? 'It' : `On ${partition.name}, it`} is transaction ${owner.id} of ${who}.`
+  const whose =
+    owner && `${ownsAll ? 'It' : `On ${proven.reader.partition.name}, it`} is transaction ${owner.id} of ${who}.`
   const where =
     all.length > 1
-      ? formatNames(all.map((one) => `${one.reader.partition.name} (${formatNumber(one.heldBack.offsets)})`))
+      ? formatNames(longestFirst.map((one) => `${one.reader.partition.name} (${formatNumber(one.heldBack.offsets)})`))
       : `${partition.name} at offset ${stableOffset}`
   const bound = all.some(({ heldBack }) => formatDuration(lengthOf(heldBack)) !== formatDuration(end - start))
     ? 'up to '
@@ -220,7 +224,8 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
     subject: { kind: 'partition', name: partition.name },
     start,
     end,
-    alike: { ...allClients('waited behind an open transaction', owner), maxGap: 0 },
+    // A wait whose producer is known is the most useful example.
+    alike: { ...allClients('waited behind an open transaction', owner), maxGap: 0, ...(owner && { weight: Infinity }) },
     what: `${client.name} waited ${bound}${formatDuration(end - start)} behind an open transaction on ${where}; ${held}.${whose ? ` ${whose}` : ''}`,
     advice: adviseFor(
       producer?.party ?? UNKNOWN_CLIENT,
