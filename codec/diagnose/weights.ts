@@ -315,6 +315,8 @@ export const CHANGED_MEANING_COST = 6
 export const CHANCE_COUNT_COST = 6
 /** For a pair, besides the cost of each mistake. */
 export const PAIR_COST = 3
+/** For two narrow lengths that together are one right length. */
+export const SPLIT_LENGTH_COST = 12
 /** Rare mistakes would explain nearly any bytes if two of them were allowed. */
 export const MAX_PAIRED_COST = 13
 /** Text shows where it ends, so after the corrected length of a string the second mistake may be a rarer one. */

@@ -4,7 +4,14 @@ import { hasSwappedSize } from '../identify/possible-specs.ts'
 import { grammarOf, type GrammarSlot, isLength } from './grammar.ts'
 import { type EncoderMistake, mistakesIn, repeatedMistakesIn, SYSTEMATIC } from './mistakes.ts'
 import { type Correction, type Loop, type WalkContext, Walk } from './walk.ts'
-import { MAX_COMMON_COST, MAX_COST_AFTER_TEXT, MAX_PAIRED_COST, PAIR_COST, PENALTY_MARGIN } from '../weights.ts'
+import {
+  MAX_COMMON_COST,
+  MAX_COST_AFTER_TEXT,
+  MAX_PAIRED_COST,
+  PAIR_COST,
+  PENALTY_MARGIN,
+  SPLIT_LENGTH_COST,
+} from '../weights.ts'
 
 export interface SearchLimits {
   readonly maxSteps: number
@@ -101,7 +108,8 @@ class Search {
       .filter((walk) => walk.cost <= maxRepeatedCost && this.#hasStepsToShare && walk.advance(PREVIEW_SLOTS))
     for (const walk of fitting.sort(byPromise)) {
       if (!this.#hasStepsToShare) break
-      if (maySplitOneLength(this.#run(walk))) walk.cost += PAIR_COST
+      this.#run(walk)
+      walk.cost += costOfSplitLength(walk)
     }
   }
 
@@ -174,9 +182,11 @@ function listFirstVisits(trail: readonly Walk[]): Walk[] {
 const mayRepeat = (loop: Loop | undefined): boolean => loop !== undefined && (loop.count > 1 || mayRepeat(loop.outer))
 
 /** The leading zeros of one right length also read as a narrower length of 0, in an element of its own. */
-function maySplitOneLength({ corrections }: Walk): boolean {
+function costOfSplitLength({ corrections }: Walk): number {
   const first = corrections?.previous
-  return first !== undefined && !first.previous && isLength(first.slot) && first.value === 0
+  if (!first || first.previous || !isLength(first.slot) || first.value !== 0) return 0
+  const areItsHalves = corrections.end - first.start === first.slot.encoding.width && first.end === corrections.start
+  return areItsHalves ? SPLIT_LENGTH_COST : PAIR_COST
 }
 
 /** A mistake that has not shown yet comes last. */

@@ -192,6 +192,12 @@ it.each([3, 500])('%i elements show a wrong width without a size, but truncation
     expect(diagnose(frame.bytes.subarray(4, -width * length), spec).severity).toBe('incomplete')
 })
 
+it('the halves of one length are no rival of a wrong count', () => {
+  const { bytes } = frameOf('request', 15, 0, { groups: ['a'] })
+  const [best] = diagnose(bytes.with(-4, 2)).explanations
+  expect([best!.code, best!.doubt]).toEqual(['count-off', undefined])
+})
+
 describe('a batch header', () => {
   const OF_PRODUCER = { producerId: 4711n, producerEpoch: 3, baseSequence: 17 }
   const FIELDS = [...allPaths(layoutOf(produce(1)))].flatMap((path) => /batch\[0\]\.(\w+)$/.exec(path)?.[1] ?? [])
