@@ -42,7 +42,12 @@ it.each([
     /3 elements, but has 2: the count is one too many/,
   ],
   ['a terminator', heartbeat('0004 677270'), heartbeat('0003 677270'), /terminating NUL is counted/],
-  ['a terminator in each string', heartbeat('0004 677270', '0003 6d31'), heartbeat('0003 677270'), /NUL.*1 more place/],
+  [
+    'a terminator in each string',
+    heartbeat('0004 677270', '0003 6d31'),
+    heartbeat('0003 677270'),
+    /NUL.*occurs in 2 places/,
+  ],
   ['a length that counts itself', heartbeat('0005 677270'), heartbeat('0003 677270'), /counts its own bytes/],
   ['a length far off', heartbeat('0020 6f7264657273'), heartbeat('0006 6f7264657273'), /26 too many/],
   ['characters', heartbeat('0005 6772c3bcc39f65'), heartbeat('0007 6772c3bcc39f65'), /number of its characters/],
@@ -52,7 +57,7 @@ it.each([
     'characters in each string',
     heartbeat('0002 e697a5e69cac', '0002 6dc3bc'),
     heartbeat('0006 e697a5e69cac', '0003 6dc3bc'),
-    /number of its characters.*1 more place/,
+    /number of its characters.*occurs in 2 places/,
   ],
   ['an omitted topic id', metadata('03', '07', ''), metadata('03', '07'), /TopicId at 0x0016 is missing/],
   [
