@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { encodeFrame, encodeRecords, getMessage, hexEncode, isBroken, sampleValue } from '../../../codec/index.ts'
 import { decodePlain } from '../../../codec/frame/decode.ts'
+import { BATCH_FIELDS } from '../../../codec/records/shapes.ts'
 import { bytesOf } from '../../../codec/testdata/fixtures.ts'
 import { MISTAKES, mutatedSubjects } from '../../../codec/testdata/mutated-vectors.ts'
 import { runWith } from '../../testing/fake-io.ts'
@@ -71,10 +72,9 @@ describe('the fix in the JSON of decode', () => {
 
 describe('the fix in the text of decode', () => {
   it('shows the bytes at the first difference of a long change', async () => {
-    // A wrong record length makes the fix rewrite the whole batch.
+    // The fix of a little-endian header rewrites all of it.
     const broken = await encodeRecords([{ records: [{ key: null, value: Buffer.from('kettle') }] }])
-    broken[61]! += 2
-    broken.fill(0, 17, 21)
+    for (const { start, end } of BATCH_FIELDS) broken.subarray(start, end).reverse()
     const { out } = await runWith(['decode', '--layout', 'recordset'], broken)
     const [, put, old] = /write (.+) \.\.\. \(\d+ bytes\) instead of (.+) \.\.\. \(\d+ bytes\)/.exec(out) ?? []
     const same = put!.split(' ').map((pair, i) => pair === old!.split(' ')[i])
