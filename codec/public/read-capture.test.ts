@@ -2,7 +2,7 @@
 import { createReadStream, readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import { frameLine } from '../output/frame-line.ts'
+import { frameLine } from '../output/frame/frame-line.ts'
 import { encodeFrame, encodeRecords } from './codec.ts'
 import { readExchanges, readRecords, summarise, type CaptureInput } from './conversation.ts'
 

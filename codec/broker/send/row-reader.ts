@@ -3,7 +3,7 @@ import { ZERO_UUID } from '../../bytes/uuid.ts'
 import { formatNumber } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import type { Layout } from '../../layout/layout.ts'
-import { valueMeaningOf } from '../../output/value-meaning.ts'
+import { valueMeaningOf } from '../../output/row/value-meaning.ts'
 import { PARTITION_FIELDS, TOPIC_NAME_FIELDS } from '../../schema/identifying-fields.ts'
 import type { Value } from '../../schema/types.ts'
 

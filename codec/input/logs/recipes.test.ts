@@ -5,7 +5,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { explainText } from '../../explain/explain-text.ts'
 import { decodeFrame, hexDecode, valueOf } from '../../index.ts'
-import type { FrameLine } from '../../output/line-types.ts'
+import type { FrameLine } from '../../output/writers/line-types.ts'
 import { readExchanges } from '../../public/read-capture.ts'
 
 async function readAll(name: string) {

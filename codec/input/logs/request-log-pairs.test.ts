@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { decodeFrame, hexDecode } from '../../index.ts'
 import { rowToKafkaJson } from '../../message/kafka-json.ts'
-import type { FrameLine } from '../../output/line-types.ts'
+import type { FrameLine } from '../../output/writers/line-types.ts'
 import { readExchanges, summarise } from '../../public/read-capture.ts'
 
 const read = (name: string): Buffer => readFileSync(`codec/testdata/logs/pairs/${name}.gz`)

@@ -1,7 +1,7 @@
 /** Where headers, structs, batches and records begin and end among the fields of a picture. */
 import type { Layout } from '../../layout/layout.ts'
 import type { Region } from '../../layout/shape.ts'
-import { structureName } from '../labels.ts'
+import { structureName } from '../row/labels.ts'
 import type { PictureBox } from './shapes.ts'
 import type { ShownPart } from './shown-parts.ts'
 

@@ -5,8 +5,8 @@ import { isIndexed } from '../../layout/path.ts'
 import { contentStart } from '../../layout/read-value.ts'
 import type { Region } from '../../layout/shape.ts'
 import { plural } from '../../bytes/quantities.ts'
-import { labelValue } from '../labels.ts'
-import { explainValue } from '../explain-value.ts'
+import { labelValue } from '../row/labels.ts'
+import { explainValue } from '../row/explain-value.ts'
 
 /** A field with bytes, or several elements of a long list. */
 export interface FramePart extends Range {

@@ -1,0 +1,313 @@
+/** Writes a conversation as text, JSON Lines, pcapng or raw frames: filtered, and with its secrets masked. */
+import { concat } from '../../bytes/byte-arrays.ts'
+import { plural } from '../../bytes/quantities.ts'
+import { utf8Encode } from '../../bytes/utf8.ts'
+import { ExchangeTracker, isFirst } from '../../analysis/exchanges.ts'
+import { type Exchange, type Filter, matchesFilter } from '../../analysis/filter/filter.ts'
+import type { FrameFacts } from '../../analysis/facts/frame-facts.ts'
+import { type TopicIndex, topicIndexOf } from '../../analysis/facts/topic-index.ts'
+import type { Connection, FrameList } from '../../conversation/frame-list.ts'
+import type { CaveatCounts } from '../../conversation/coverage.ts'
+import { findFrameSecrets, learnSecrets } from '../../conversation/frame-secrets.ts'
+import type { FrameSink, Gap } from '../../conversation/kafka-stream.ts'
+import { ConversationNotes } from '../../analysis/notes.ts'
+import { maskBytes } from '../../layout/secrets.ts'
+import { PcapngWriter } from '../../sources/capture/write-pcapng.ts'
+import type { Schemas } from '../../nested/values/types.ts'
+import { ExchangeLines, type LinePaint } from './exchange-line.ts'
+import { type FramePosition, JsonLines, type LineEvent } from './json-lines.ts'
+import type { Decompressors } from '../../records/decompress.ts'
+import { WriterRecords } from './writer-records.ts'
+import { OmissionLog, type OmittedExchange } from './omission-log.ts'
+import { joinMarks, type UnseenMark } from '../../conversation/unseen-mark.ts'
+
+export const CONVERSATION_FORMATS = ['text', 'jsonl', 'pcapng', 'raw'] as const
+export type ConversationFormat = (typeof CONVERSATION_FORMATS)[number]
+
+export interface WriterOptions {
+  /** `text`, the default, has a line for each exchange. The others write each frame. */
+  readonly format?: ConversationFormat
+  readonly filter?: Filter
+  readonly showSecrets?: boolean
+  /** Faster decoders of the host, by codec, for searching and printing records. */
+  readonly decompressors?: Decompressors
+  /** Writes unanswered requests at the end, not when their connection closes. Not for pcapng, where the close must follow them. */
+  readonly unansweredLast?: boolean
+  /** The current schemas of keys and values. With them, the text has a line for each record too. */
+  readonly schemas?: (() => Schemas) | undefined
+  /** Facts that are known already. With a subset of the frames, JSON Lines would otherwise lack topic names. */
+  readonly factsOf?: (frame: number) => FrameFacts | undefined
+  /** Holds the output from the first topic id without a name until `resume`, so that the caller can look for the name. */
+  readonly waitsForNames?: boolean
+  /** Gets each exchange that matches, with its bytes and without masking, in place of the text. */
+  readonly onMatch?: ((exchange: Exchange) => void) | undefined
+  /** Colours parts of the text. */
+  readonly paint?: LinePaint
+  /**
+   * The newest JSON line waits for `release` or `end`, so that it can say what is missing after it. A filter implies this.
+   * @internal
+   */
+  readonly holdsLastLine?: boolean
+}
+
+/** Thrown when a log segment or another file of a broker is to be written as pcapng. */
+export class NotTrafficError extends RangeError {}
+
+interface Frame {
+  readonly index: number
+  readonly bytes: Uint8Array
+  readonly gaps: readonly Gap[]
+  readonly position: FramePosition | undefined
+}
+
+/** Text is encoded in pieces of this length, before the garbage collector has to move its many parts. */
+const MAX_TEXT_LENGTH = 1 << 14
+
+export class ConversationWriter {
+  readonly format: ConversationFormat
+  readonly #list: FrameList
+  readonly #options: WriterOptions
+  /** Undefined if frames are written as they come. */
+  readonly #tracker: ExchangeTracker | undefined
+  /** The frames of pending exchanges, if the format or the filter needs their bytes. */
+  readonly #buffered: Map<number, Frame> | undefined
+  readonly #lines: JsonLines | undefined
+  readonly #packets: PcapngWriter | undefined
+  /** Undefined if the format has no marks. */
+  readonly #omissions: OmissionLog | undefined
+  readonly #deferredCloses: Connection[] = []
+  readonly #exchangeLines: ExchangeLines
+  readonly #records: WriterRecords | undefined
+  readonly #topics: TopicIndex
+  /** The writes that wait for topic names, in order. Undefined if the writer never waits, or no longer does. */
+  #held: (() => void)[] | undefined
+  /** How many of the late names came before anything was filtered without them. */
+  #timelyNames = 0
+  #hasMatches = false
+  #notes: ConversationNotes | undefined
+  #parts: Uint8Array[] = []
+  #text = ''
+
+  constructor(list: FrameList, options: WriterOptions = {}) {
+    const { format = 'text', filter: { terms } = { terms: [] } } = options
+    this.format = format
+    this.#list = list
+    this.#options = options
+    this.#exchangeLines = new ExchangeLines(options.paint)
+    if (format === 'text' || terms.length > 0)
+      this.#tracker = new ExchangeTracker(list, (exchange) => this.#handleExchange(exchange))
+    this.#topics = topicIndexOf(list)
+    if (options.waitsForNames === true && (format === 'text' || options.filter?.usesTopics === true)) this.#held = []
+    if (format !== 'text' || options.schemas || options.onMatch || terms.some(({ needs }) => needs === 'bytes'))
+      this.#buffered = new Map()
+    if (this.#tracker && (this.#buffered ?? options.filter?.usesTopics))
+      this.#records = new WriterRecords(list, {
+        showSecrets: options.showSecrets,
+        decompressors: options.decompressors,
+      })
+    if (format === 'jsonl') this.#lines = new JsonLines(list, options.holdsLastLine === true || terms.length > 0)
+    if (format === 'pcapng') this.#parts.push((this.#packets = new PcapngWriter(list)).head)
+    if (this.#lines ?? this.#packets) this.#omissions = new OmissionLog(list)
+  }
+
+  /** Connections that closed after their last JSON line was released, so that it lacks `closed`. */
+  get lateCloses(): number {
+    return this.#lines?.lateCloses ?? 0
+  }
+
+  /** @internal */
+  describeLateCloses(): string[] {
+    const count = this.lateCloses
+    return count === 0
+      ? []
+      : [`"closed" is missing for ${plural(count, 'connection')} whose last line was already printed.`]
+  }
+
+  /** Consumes frames in the order of the list. Without a filter, JSON Lines, pcapng and raw can be given any subset. */
+  readonly take: FrameSink = (index, bytes, gaps) => {
+    if (this.#packets && !['message', 'sasl-token'].includes(this.#list.kind(index)))
+      throw new NotTrafficError("this is a file from a broker's log directory, not traffic")
+    const position = this.#lines?.locate(index, bytes, gaps)
+    if (this.#tracker) {
+      // An error message can repeat the secret of a request that the filter leaves out. Text has no such messages.
+      if (this.format !== 'text') learnSecrets(this.#list, index, bytes)
+      this.#buffered?.set(index, { index, bytes: new Uint8Array(bytes), gaps, position })
+      this.#tracker.take(index, bytes, gaps)
+    } else this.#writeFrame({ index, bytes, gaps, position })
+  }
+
+  /**
+   * For a caller that gives `take` a subset: records an exchange that it leaves out, in the order of the list.
+   * @internal
+   */
+  omit(exchange: OmittedExchange): void {
+    this.#omissions?.omit(exchange)
+  }
+
+  /**
+   * Writes that the tap is still running, at a time of the list. Only pcapng can hold it.
+   * @internal
+   */
+  tick(tapTime: number): void {
+    this.#writeMark({ tapTime }, tapTime)
+  }
+
+  /** Ends a connection after its last frame. Its pending requests are unanswered. */
+  readonly close = (connection: Connection): void => {
+    const list = this.#list
+    if (this.#tracker?.hasPending(connection.index) === true) {
+      if (this.#options.unansweredLast === true && !this.#packets) {
+        if (this.#lines) this.#deferredCloses.push(connection)
+        return
+      }
+      this.#tracker.end((request) => list.connection(request) === connection.index)
+    }
+    if (this.#holds()) this.#held!.push(() => this.#writeClose(connection))
+    else this.#writeClose(connection)
+  }
+
+  /** Whether output is held because of `waitsForNames`. */
+  get isWaiting(): boolean {
+    return this.#held !== undefined && this.#topics.unnamed.size > 0
+  }
+
+  /** Writes what has waited for names, and never waits again. */
+  resume(): void {
+    const held = this.#held ?? []
+    this.#held = undefined
+    this.#timelyNames = this.#topics.namedLate.size
+    for (const write of held) write()
+  }
+
+  /** Writes a failed attempt to connect. Only pcapng can hold it. */
+  attempt(connection: Connection): void {
+    if (this.#packets) this.#parts.push(this.#packets.attempt(connection, this.#list.start + (connection.time ?? 0)))
+  }
+
+  /** Writes a comment, at a time of the list. Only pcapng can hold it. */
+  remark(text: string, time: number): void {
+    if (this.#packets) this.#parts.push(this.#packets.remark(text, this.#list.start + time))
+  }
+
+  /** Frames are missing here, so it is not known which requests have a response. */
+  skip(): void {
+    this.#tracker?.dropBefore(Infinity)
+    this.#buffered?.clear()
+  }
+
+  /** For live input: the JSON lines so far no longer wait to see whether their connection closes. */
+  release(): void {
+    this.#lines?.release(() => this.#omissions!.drain())
+  }
+
+  /** Ends the input. Pending requests are unanswered. */
+  end(): void {
+    if (this.#held) this.resume()
+    this.#tracker?.end()
+    for (const connection of this.#deferredCloses.splice(0)) this.close(connection)
+    const { tapEnds, endTime } = this.#list
+    const mark = joinMarks(this.#omissions?.drain(), tapEnds.length > 0 ? { tapEnds } : undefined)
+    this.#lines?.release(() => mark)
+    if (mark) this.#writeMark(mark, endTime)
+  }
+
+  /** The caveats of the records that were searched or printed, for `measureCoverage`. */
+  get caveats(): Readonly<CaveatCounts> {
+    return this.#records?.notes.counts ?? {}
+  }
+
+  /** Sentences on what the filter could not search, and on what it lost. */
+  listNotes(schemaAdvice?: string, topicAdvice?: string): string[] {
+    const { filter } = this.#options
+    const missed = [...[...this.#topics.namedLate].slice(this.#timelyNames), ...this.#topics.unnamed]
+    return (
+      (filter &&
+        this.#records?.listNotes(filter, this.#hasMatches, missed, { schemas: schemaAdvice, topics: topicAdvice })) ??
+      []
+    )
+  }
+
+  /** What was written since the last call. */
+  output(): Uint8Array {
+    if (this.#lines) return utf8Encode(this.#lines.output())
+    this.#encodeText()
+    const bytes = concat(this.#parts)
+    this.#parts = []
+    return bytes
+  }
+
+  /**
+   * In place of `output`, for JSON Lines.
+   * @internal
+   */
+  drainLines(): LineEvent[] {
+    return this.#lines?.drain() ?? []
+  }
+
+  /** Whether the next output has to wait. If not, what has waited is written first. */
+  #holds(): boolean {
+    if (this.isWaiting) return true
+    if (this.#held?.length) for (const write of this.#held.splice(0)) write()
+    return false
+  }
+
+  #writeMark(mark: UnseenMark, time: number): void {
+    if (this.#packets) this.#parts.push(this.#packets.mark(mark, this.#list.start + time))
+  }
+
+  #writeClose(connection: Connection): void {
+    this.#lines?.close(connection)
+    if (this.#packets && connection.closed)
+      this.#parts.push(this.#packets.close(connection, this.#list.start + connection.closed.time))
+  }
+
+  #handleExchange(exchange: Exchange): void {
+    if (this.#holds()) this.#held!.push(() => this.#writeExchange(exchange))
+    else this.#writeExchange(exchange)
+  }
+
+  #writeExchange(exchange: Exchange): void {
+    const { filter, schemas } = this.#options
+    const frames = this.#buffered && [exchange.request, exchange.response].flatMap((i) => this.#buffered?.get(i) ?? [])
+    this.#buffered?.delete(exchange.request)
+    this.#buffered?.delete(exchange.response)
+    if (schemas && this.#records) this.#records.reader.schemas = schemas()
+    if (schemas && filter?.terms.length && frames) this.#records?.learnPrefixes(frames)
+    const withBytes = frames
+      ? { ...exchange, someRecord: this.#records?.search(frames), bytes: () => frames.map(({ bytes }) => bytes) }
+      : exchange
+    if (filter && !matchesFilter(filter, withBytes)) return this.omit(exchange)
+    this.#hasMatches = true
+    if (this.#options.onMatch) return this.#options.onMatch(withBytes)
+    if (this.format === 'text') this.#text += `${this.#exchangeLines.format(exchange)}\n`
+    else for (const [side, frame] of frames!.entries()) this.#writeFrame(frame, exchange.facts()[side])
+    if (this.format === 'text' && schemas)
+      this.#text += this.#records!.format(frames!, filter?.terms.some(({ needs }) => needs === 'bytes') === true)
+    if (this.#text.length > MAX_TEXT_LENGTH) this.#encodeText()
+  }
+
+  #encodeText(): void {
+    this.#parts.push(utf8Encode(this.#text))
+    this.#text = ''
+  }
+
+  #writeFrame({ index, bytes, gaps, position }: Frame, known = this.#options.factsOf?.(index)): void {
+    const list = this.#list
+    this.#records?.learnSaved({ index, bytes, gaps })
+    const secrets = this.#options.showSecrets === true ? [] : findFrameSecrets(list, index, bytes, gaps)
+    const mark = isFirst(list, index) ? this.#omissions?.keep(index) : undefined
+    if (this.#lines) {
+      const facts = known ?? (this.#notes ??= new ConversationNotes(list)).take(index, bytes, gaps)
+      this.#notes?.clear()
+      this.#lines.write(index, bytes, gaps, secrets, position!, facts, mark)
+      return
+    }
+    const masked = maskBytes(bytes, secrets)
+    const connection = list.connections[list.connection(index)]!
+    const time = list.start + list.time(index)
+    this.#parts.push(
+      this.#packets?.markedFrame(mark, connection, list.isResponse(index), time, masked, gaps) ??
+        new Uint8Array(masked),
+    )
+  }
+}
