@@ -7,6 +7,8 @@ const FILE_HEADER_BYTES = 24
 const PACKET_HEADER_BYTES = 16
 /** Little-endian pcap, with times in microseconds and in nanoseconds. */
 const MAGICS = [0xa1b2c3d4, 0xa1b23c4d]
+const SECTION_HEADER_BLOCK = 0x0a0d0d0a
+const ENHANCED_PACKET_BLOCK = 6
 
 export const ALL_CAPTURES = ['codec/testdata', 'public/captures']
   .flatMap((folder) => listFolder(folder, { recursive: true }).map((name) => `${folder}/${name}`))
@@ -15,15 +17,23 @@ export const ALL_CAPTURES = ['codec/testdata', 'public/captures']
 export const readPackets = (path: string): Buffer =>
   path.endsWith('.gz') ? gunzipSync(readFileSync(path)) : readFileSync(path)
 
-/** Without this share of its first packets. A file of another format stays whole. */
+/** Where each packet begins and ends. */
+function listPackets(file: Buffer): [number, number][] {
+  const isPcapng = file.readUInt32LE(0) === SECTION_HEADER_BLOCK
+  const packets: [number, number][] = []
+  for (let at = isPcapng ? 0 : FILE_HEADER_BYTES; at + PACKET_HEADER_BYTES <= file.length;) {
+    const end = at + (isPcapng ? file.readUInt32LE(at + 4) : PACKET_HEADER_BYTES + file.readUInt32LE(at + 8))
+    if (!isPcapng || file.readUInt32LE(at) === ENHANCED_PACKET_BLOCK) packets.push([at, end])
+    at = end
+  }
+  return packets
+}
+
+/** Without this share of its first packets. A big-endian pcap stays whole. */
 export function cutStart(file: Buffer, share: number): Buffer {
-  if (!MAGICS.includes(file.readUInt32LE(0))) return file
-  const starts: number[] = []
-  for (
-    let at = FILE_HEADER_BYTES;
-    at + PACKET_HEADER_BYTES <= file.length;
-    at += PACKET_HEADER_BYTES + file.readUInt32LE(at + 8)
-  )
-    starts.push(at)
-  return Buffer.concat([file.subarray(0, FILE_HEADER_BYTES), file.subarray(starts[Math.floor(share * starts.length)])])
+  if (![...MAGICS, SECTION_HEADER_BLOCK].includes(file.readUInt32LE(0))) return file
+  const packets = listPackets(file)
+  const dropped = packets.slice(0, Math.floor(share * packets.length))
+  const before = dropped.map(([start], i) => file.subarray(dropped[i - 1]?.[1], start))
+  return Buffer.concat([...before, file.subarray(dropped.at(-1)?.[1])])
 }

@@ -1,5 +1,4 @@
 /** Collects what the rules report, and lists it as findings with their effects. `incidents.ts` decides what belongs together. */
-import type { FrameIndex } from '../../conversation/units.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { Sight } from '../model/sight.ts'
@@ -18,9 +17,20 @@ import {
 import { IncidentFinder } from './incidents.ts'
 import { type Candidate, toFinding } from './joined-finding.ts'
 
-interface Entry extends FindingDraft {
-  frames: FrameIndex[]
+/**
+ * Live connections are judged as they end, and those of a file after its last frame. So that both give the same findings,
+ * what was reported for frames comes first, and then what was reported for ends, in the order of the connections.
+ */
+interface Entry {
+  /** Of the first report in that order. */
+  readonly draft: FindingDraft
+  readonly ending: number
+  frames: Position[]
+  ends: { readonly ending: number; readonly position: Position }[]
 }
+
+export const NOT_ENDING = -1
+const byEnding = (a: Pick<Entry, 'ending'>, b: Pick<Entry, 'ending'>): number => a.ending - b.ending
 
 type Review = (sight: Sight) => Iterable<RuleResult>
 
@@ -52,22 +62,36 @@ export class FindingLog {
     this.#reviews.set(code, review)
   }
 
-  /** Occurrences with the same code and key are judged together. */
-  add(code: FindingCode, key: string, { connection, frame }: Occurrence, draft: () => FindingDraft): void {
+  /** Occurrences with the same code and key are judged together. `ending` is the connection whose end is reported. */
+  add(
+    code: FindingCode,
+    key: string,
+    { connection, frame }: Occurrence,
+    draft: () => FindingDraft,
+    ending = NOT_ENDING,
+  ): void {
     const entries = this.#byCode.get(code) ?? new Map<string, Entry>()
     this.#byCode.set(code, entries)
     const position = frame < 0 ? ~connection : frame
-    const entry = entries.get(key)
-    if (entry) entry.frames.push(position)
-    else if (entries.size === MAX_ENTRIES_PER_CODE) this.omitted = ++this.#omittedEntries
-    else entries.set(key, { ...draft(), frames: [position] })
+    let entry = entries.get(key)
+    if (!entry && entries.size === MAX_ENTRIES_PER_CODE) {
+      this.omitted = ++this.#omittedEntries
+      return
+    }
+    if (!entry || ending < entry.ending) {
+      entry = { frames: [], ends: [], ...entry, draft: draft(), ending }
+      entries.set(key, entry)
+    }
+    if (ending === NOT_ENDING) entry.frames.push(position)
+    else entry.ends.push({ ending, position })
   }
 
   dropBefore(first: number): void {
     for (const entries of this.#byCode.values())
       for (const [key, entry] of entries) {
         entry.frames = entry.frames.filter((frame) => frame >= first)
-        if (entry.frames.length === 0) entries.delete(key)
+        entry.ends = entry.ends.filter(({ position }) => position >= first)
+        if (entry.frames.length + entry.ends.length === 0) entries.delete(key)
       }
   }
 
@@ -114,9 +138,10 @@ export class FindingLog {
   }
 
   #judge(code: FindingCode, sight: Sight): RuleResult[] {
-    const judged = [...(this.#byCode.get(code)?.values() ?? [])].flatMap(
-      (entry) => judgeDraft(entry, entry.frames, sight) ?? [],
-    )
+    const judged = [...(this.#byCode.get(code)?.values() ?? [])].sort(byEnding).flatMap(({ draft, frames, ends }) => {
+      const positions = frames.concat(ends.sort(byEnding).map(({ position }) => position))
+      return judgeDraft(draft, positions, sight) ?? []
+    })
     const found = [...judged, ...(this.#reviews.get(code)?.(sight) ?? [])]
     this.omitted += Math.max(0, found.length - MAX_ENTRIES_PER_CODE)
     return found.slice(0, MAX_ENTRIES_PER_CODE)

@@ -35,7 +35,9 @@ async function* inChunks(file: Buffer, afterEach?: () => void): AsyncGenerator<U
   }
 }
 
+/** A live page also judges each connection as soon as it has ended. */
 function ask(inspection: Inspection): void {
+  inspection.settle()
   inspection.findings.report()
   new Traffic(inspection).tables()
   listPartitions(inspection.model)
@@ -69,7 +71,8 @@ const WITHOUT_THEIR_CAUSE: Readonly<Record<string, string>> = {
   'zookeeper-stop': 'advertised-listener-unreachable',
 }
 
-const PINNED = /busy-cluster|tls12-chacha20|sasl-session-expired|healthy-skip-backlog|captures\/transaction/
+const PINNED =
+  /busy-cluster|failing-clients|tls12-chacha20|sasl-session-expired|healthy-skip-backlog|captures\/transaction/
 
 describe.each(someOf(ALL_CAPTURES, (path) => PINNED.test(path)))('%s', (path) => {
   it('has the same summary if the page asks after every chunk', async () => {

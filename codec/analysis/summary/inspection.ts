@@ -6,7 +6,7 @@
  */
 import type { Decompressors } from '../../records/decompress.ts'
 import { API } from '../../catalog/api-keys.ts'
-import { FindingLog } from '../findings/finding-log.ts'
+import { FindingLog, NOT_ENDING } from '../findings/finding-log.ts'
 import type { RuleContext, RuleHooks, SeenFrame } from '../findings/rule.ts'
 import { FINDING_RULES } from '../findings/rules.ts'
 import { type FrameFacts, NO_FACTS } from '../facts/frame-facts.ts'
@@ -51,6 +51,8 @@ export class Inspection {
   /** Connections whose end the rules have not seen: these, and all from `#nextConnection` on. */
   #open: number[] = []
   #nextConnection = 0
+  /** The connection whose end the rules are judging. */
+  #ending = NOT_ENDING
 
   constructor(
     readonly list: FrameList,
@@ -172,10 +174,12 @@ export class Inspection {
   }
 
   #end(session: Session): void {
+    this.#ending = session.connection.index
     for (const rule of this.#rules) rule.end?.(session)
     const { closed, failure } = session.connection
     if (closed?.by === 'broker' && failure === undefined && !session.isExplained)
       this.#rules.some((rule) => rule.close?.(session, closed.time))
+    this.#ending = NOT_ENDING
   }
 
   #hooksFor(apiKey: number): Record<'request' | 'response', FrameHook[]> {
@@ -230,6 +234,7 @@ export class Inspection {
           isShared ? key : `${key}\n${client}`,
           { connection: connection.index, frame: index },
           draft,
+          this.#ending,
         )
         return true
       },

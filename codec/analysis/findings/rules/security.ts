@@ -11,6 +11,7 @@ import { allClients, failureDraft, type FindingRule, isReconnectSymptom, type Se
 import { familyOf, hasSetting, settingOf } from './settings.ts'
 import { isHandshake } from '../../api-traits.ts'
 import { closeOf, inFrame, openingOf, step } from '../evidence.ts'
+import type { FindingDraft } from '../finding.ts'
 import { keptAllOn, sawFramesOn } from '../../model/sight.ts'
 
 /** A broker that rejects a request closes within this time. */
@@ -61,29 +62,30 @@ export const tlsRequired: FindingRule = ({ list, listenerOf, report }) => {
 export const tlsToPlaintext: FindingRule = ({ listenerOf, report }) => ({
   close(session) {
     const { connection, listener, broker } = session
-    const isPlaintext = listener.hasPlaintext === true
     if (connection.protocol !== 'tls' || connection.isSilent !== true) return false
-    if (!isPlaintext && (listener.hasTls === true || portOf(broker) < MIN_PORT)) return false
-    const protocol =
-      listener.security === 'sasl' ? 'SASL_PLAINTEXT' : listener.security ? 'PLAINTEXT' : 'PLAINTEXT or SASL_PLAINTEXT'
-    return report({ session, index: -1 }, broker, () =>
-      failureDraft({
-        what: () =>
-          `A client at ${session.host} uses TLS with ${listenerOf(session)}, which is ${isPlaintext ? '' : 'likely '}a plaintext listener: the broker closed the connection after the ClientHello.`,
-        alike: allClients('used TLS with a listener that likely has none'),
-        advice: `Connect with the security protocol ${protocol}, or to a TLS listener.`,
-        evidence: [
-          step('The client starts TLS', 'The client connects, and sends a TLS ClientHello.', openingOf(session)),
-          step(
-            'The connection is closed',
-            'The broker closes the connection without sending a byte.',
-            closeOf(session),
-          ),
-        ],
-      }),
-    )
+    const mayBePlaintext = (): boolean =>
+      listener.hasPlaintext === true || (listener.hasTls !== true && portOf(broker) >= MIN_PORT)
+    // In live traffic, later connections can still show what the listener speaks.
+    const judge: FindingDraft['judge'] = (frames, sight) =>
+      mayBePlaintext() ? draftTlsToPlaintext(session, listenerOf(session)).judge(frames, sight) : undefined
+    return mayBePlaintext() && report({ session, index: -1 }, broker, () => ({ judge }))
   },
 })
+
+function draftTlsToPlaintext(session: Session, listenerName: string): FindingDraft {
+  const { security, hasPlaintext } = session.listener
+  const protocol = security === 'sasl' ? 'SASL_PLAINTEXT' : security ? 'PLAINTEXT' : 'PLAINTEXT or SASL_PLAINTEXT'
+  return failureDraft({
+    what: () =>
+      `A client at ${session.host} uses TLS with ${listenerName}, which is ${hasPlaintext ? '' : 'likely '}a plaintext listener: the broker closed the connection after the ClientHello.`,
+    alike: allClients('used TLS with a listener that likely has none'),
+    advice: `Connect with the security protocol ${protocol}, or to a TLS listener.`,
+    evidence: [
+      step('The client starts TLS', 'The client connects, and sends a TLS ClientHello.', openingOf(session)),
+      step('The connection is closed', 'The broker closes the connection without sending a byte.', closeOf(session)),
+    ],
+  })
+}
 
 export const saslNotEnabled: FindingRule = ({ listenerOf, report }) => ({
   error(frame, { code, name }) {
