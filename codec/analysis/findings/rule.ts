@@ -17,6 +17,7 @@ import type { OpenedBatch } from '../facts/frame-details.ts'
 import type { Finding, FindingDraft, FindingVerdict, Likeness, RuleResult, ScopedFinding } from './finding.ts'
 import type { Reader } from '../model/readers.ts'
 import { isRetriable } from '../model/retries.ts'
+import type { Shortage } from '../model/shortages.ts'
 import type { Sight } from '../model/sight.ts'
 import { isReplicaShortage } from '../usual-errors.ts'
 import { hasCode } from './codes.ts'
@@ -208,7 +209,7 @@ export function formatPartitions(partitions: readonly Partition[]): string {
 
 /** Whether a finding is about writes that these partitions refused, or never finished, for lack of replicas. */
 export const isShortageEffect = (
-  short: readonly Partition[],
+  short: readonly Shortage[],
   other: ScopedFinding,
   from: number,
   to = Infinity,
@@ -216,7 +217,7 @@ export const isShortageEffect = (
   (isReplicaShortage(other.error) || other.error === ERROR.REQUEST_TIMED_OUT) &&
   other.start >= from &&
   other.start <= to + EFFECT_MARGIN_MICROS &&
-  other.scope.touches(short)
+  other.scope.touches(short.map(({ partition }) => partition))
 
 /** A time in the capture: `9.3 s`. */
 export const formatTime = (time: number): string => `${(time / 1e6).toFixed(1)} s`

@@ -10,10 +10,9 @@ import { type FieldRef, type Sighting, type ValueHistory, Observed } from './obs
 import type { Client } from './parties.ts'
 import type { GroupProgress, Reader } from './readers.ts'
 import type { SeenFrame } from './seen-frame.ts'
+import { Shortages } from './shortages.ts'
 import { type TopicEnd, TopicEnds } from './topic-ends.ts'
 import type { Acknowledged } from './truncations.ts'
-import { isReplicaShortage } from '../usual-errors.ts'
-import { isUnverified } from './verification.ts'
 
 export interface Topic {
   /** Its number in the `FactReader`, as in `PartitionRow.topic`. */
@@ -77,11 +76,6 @@ export class Partition {
   /** @internal */
   acknowledged: Acknowledged | undefined
   /**
-   * The first Produce response that said it has too few in-sync replicas.
-   * @internal
-   */
-  shortOfReplicas: (FieldRef & { readonly time: number }) | undefined
-  /**
    * Only where history is kept: its batches, its leader epochs, and the high watermark that each follower has last
    * received.
    */
@@ -135,6 +129,8 @@ export class Partitions {
   readonly leaderChanges: LeaderChange[] = []
   /** The changes that the latest response announced. */
   announced: LeaderChange[] = []
+  /** @internal */
+  readonly shortages = new Shortages()
   readonly #ends = new TopicEnds()
   /** @internal */
   readonly topicEnds: readonly TopicEnd[] = this.#ends.all
@@ -254,8 +250,7 @@ export class Partitions {
     const { listener } = frame.session
     const { leader = NO_LEADER, leaderEpoch, error } = row
     if (error === ERROR.NOT_LEADER_OR_FOLLOWER) partition.resigned = this.brokers.nodeAt(listener)
-    if (isReplicaShortage(error) && !partition.shortOfReplicas && !isUnverified(frame, row))
-      partition.shortOfReplicas = { frame: frame.index, field: 'ErrorCode', place: row.place, time: frame.time }
+    this.shortages.takeRow(frame, partition, row)
     if (leader !== NO_LEADER && leaderEpoch >= partition.leaderEpoch)
       this.#setLeader(frame, partition, row, leader, 'CurrentLeader.LeaderId')
     this.#ends.takeRow(frame, partition, row)?.forEach((former) => this.#restore(former))

@@ -9,6 +9,7 @@ import type { ClusterModel } from '../../model/model.ts'
 import { findOutages, MAX_SHUTDOWN_MICROS, type Outage } from '../../model/outages.ts'
 import type { Session } from '../../model/parties.ts'
 import { type LeaderChange, NO_LEADER, type Partition } from '../../model/partitions.ts'
+import type { Shortage } from '../../model/shortages.ts'
 import type { Wait } from '../../model/waits.ts'
 import { hasCode } from '../codes.ts'
 import { type Claim, type Claims, closeOf, inFrame, MAX_STEPS, openingOf, sentences, step } from '../evidence.ts'
@@ -38,8 +39,8 @@ const START_BROKER = 'Start the broker again. With more replicas, another broker
 interface Harm {
   /** The longest wait for it as a follower. */
   readonly stall: Wait | undefined
-  /** The partitions with a replica on it that then refused writes. */
-  readonly short: readonly Partition[]
+  /** Of the partitions with a replica on it. */
+  readonly short: readonly Shortage[]
 }
 
 interface JudgedOutage extends Harm {
@@ -89,11 +90,11 @@ const isNodeOrSilent = ({ party, last }: Session): boolean => party.node !== und
 const isAt = ({ brokers }: ClusterModel, { listener }: Outage, session: Session): boolean =>
   brokers.brokerAt(session.listener).key === brokers.brokerAt(listener).key
 
-function findShort(model: ClusterModel, node: number | null, start: number, end = Infinity): Partition[] {
-  return [...model.partitions].filter(({ shortOfReplicas, replicas, isListed }) => {
-    const time = shortOfReplicas?.time ?? -Infinity
-    return time > start - EFFECT_MARGIN_MICROS && time < end && (replicas?.includes(node!) ?? isListed)
-  })
+function findShort(model: ClusterModel, node: number | null, start: number, end = Infinity): Shortage[] {
+  return model.partitions.shortages.all.filter(
+    ({ time, partition: { replicas, isListed } }) =>
+      time > start - EFFECT_MARGIN_MICROS && time < end && (replicas?.includes(node!) ?? isListed),
+  )
 }
 
 function judgeOutage(
@@ -170,13 +171,12 @@ function spanWithStall({ stall }: Harm, stalled: Claim | undefined, claims: Clai
 }
 
 function describeShortage({ short }: Harm): Claim | undefined {
-  const names = formatNames(short.map(({ name }) => name))
-  const proofs = short.map((one) => one.shortOfReplicas)
+  const names = formatNames(unique(short.map(({ partition }) => partition.name)))
   return names
     ? step(
         'Too few replicas are left',
         `With the broker gone, too few replicas are in sync to write to ${names}.`,
-        ...proofs,
+        ...short,
       )
     : undefined
 }
@@ -345,7 +345,8 @@ function describeDelisting(model: ClusterModel, delisting: Delisting): RuleResul
       if (!mayFollowLoss(model, other, node, start - EFFECT_MARGIN_MICROS)) return false
       // A write whose partition is left without enough replicas waits until its own timeout.
       if (other.code === 'slow-replication') {
-        const spansDrop = other.start < time && time < other.end && other.scope.touches(delisting.short)
+        const short = delisting.short.map(({ partition }) => partition)
+        const spansDrop = other.start < time && time < other.end && other.scope.touches(short)
         return spansDrop || Math.abs(other.start - start) < EFFECT_MARGIN_MICROS
       }
       return isWithinMargin(other, start, time + EFFECT_MARGIN_MICROS)

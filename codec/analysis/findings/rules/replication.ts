@@ -4,6 +4,7 @@ import { API, apiName } from '../../../catalog/api-keys.ts'
 import { formatNames } from '../../../bytes/quantities.ts'
 import type { ClusterModel } from '../../model/model.ts'
 import type { Partition } from '../../model/partitions.ts'
+import { hasAcceptedSince, type Shortage } from '../../model/shortages.ts'
 import { type Wait } from '../../model/waits.ts'
 import type { Sight } from '../../model/sight.ts'
 import { type Claim, sentences, step } from '../evidence.ts'
@@ -47,32 +48,34 @@ function findDropout(
   return undefined
 }
 
-/** A partition of these topics that refused writes for lack of replicas, from the end of the wait on. */
-function findShortage({ partitions }: ClusterModel, topics: readonly string[], wait: Wait): Partition | undefined {
-  const followsWait = (time = -Infinity): boolean => time > wait.start && time < wait.end + EFFECT_MARGIN_MICROS
-  return partitions.topics
-    .filter(({ name }) => topics.includes(name))
-    .flatMap((topic) => [...topic.partitions.values()])
-    .find(({ shortOfReplicas }) => followsWait(shortOfReplicas?.time))
+/** A shortage of these topics that began with the longest wait. An older one shows in each partition only at its next write. */
+function findShortage(
+  { partitions }: ClusterModel,
+  topics: readonly string[],
+  { start, longest }: Delay,
+): Shortage | undefined {
+  const own = partitions.shortages.all.filter(({ partition }) => topics.includes(partition.topic.name))
+  const wasShortBefore = own.some((one) => one.time < start && !hasRecovered(one))
+  return wasShortBefore
+    ? undefined
+    : own.find(({ time }) => time > longest.start && time < longest.end + EFFECT_MARGIN_MICROS)
 }
 
-const hasRecovered = ({ shortOfReplicas, acknowledged }: Partition): boolean =>
-  (acknowledged?.time ?? -Infinity) > shortOfReplicas!.time
+const hasRecovered = ({ partition, time }: Shortage): boolean => hasAcceptedSince(partition, time)
 
 /** Writes are refused for as long as the follower is missing. Once one was accepted, later trouble can have another cause. */
-function isPartOfShortage(short: Partition, other: ScopedFinding, from: number): boolean {
-  const beginsWithIt = other.start <= short.shortOfReplicas!.time + EFFECT_MARGIN_MICROS
+function isPartOfShortage(short: Shortage, other: ScopedFinding, from: number): boolean {
+  const beginsWithIt = other.start <= short.time + EFFECT_MARGIN_MICROS
   return isShortageEffect([short], other, from) && (beginsWithIt || !hasRecovered(short))
 }
 
-function claimShortage(sight: Sight, short: Partition): Claim {
-  const { name, shortOfReplicas } = short
-  const wouldBeSeen = sight.keptAll(shortOfReplicas!.time, Infinity, [API.Produce])
+function claimShortage(sight: Sight, short: Shortage): Claim {
+  const wouldBeSeen = sight.keptAll(short.time, Infinity, [API.Produce])
   const since = hasRecovered(short) || !wouldBeSeen ? '' : ', and accepted none again'
   return step(
     'Writes are refused',
-    `Then ${name} refused writes${since}: fewer replicas were in sync than min.insync.replicas.`,
-    shortOfReplicas,
+    `Then ${short.partition.name} refused writes${since}: fewer replicas were in sync than min.insync.replicas.`,
+    short,
   )
 }
 
@@ -111,7 +114,7 @@ function describeSlowReplication(context: RuleContext, sight: Sight, delay: Dela
       `Afterwards, broker ${node!} was not in the ISR of ${partition.name}.`,
       partition.isr.at(),
     )
-  const short = findShortage(model, topics, longest)
+  const short = findShortage(model, topics, delay)
   const shortage = short && claimShortage(sight, short)
   const isFollowerLikely = dropout !== undefined || (isLeaderResponsive && delay.isLong)
   const unknown = isFollowerLikely
