@@ -34,6 +34,8 @@ export interface Likeness {
   /** The time that is compared, if not that of the result, and the longest gap to the next. */
   readonly span?: Span
   readonly maxGap?: Micros
+  /** Whether results that join show one event, as waits behind a transaction do. All then get the cause of the longest. */
+  readonly hasOneCause?: boolean
   /** Of equally severe results, the heaviest is the example. By default that is the longest. */
   readonly weight?: number
   /** What is true of all results of this kind. Only a result whose `merge` can word several clients needs none. */

@@ -172,6 +172,67 @@ it.each([
   expect(causesOf(scene)).toMatchObject([{ severity, advice: expect.stringMatching(advice) as string }])
 })
 
+it.each([
+  [ERROR.NOT_ENOUGH_REPLICAS, false],
+  [0, true],
+])('after error %i on another partition, dates a shortage from a slow write: %s', (earlier, isDated) => {
+  const scene = new Scene()
+  const link = scene.connect()
+  link.call(0, 'Produce v9', produce(ten), {
+    responses: [{ name: 'a', partitionResponses: [{ index: 1, errorCode: earlier }] }],
+  })
+  link.send(20_000, 'Produce v9', produce(ten))(28_000, produced(-1, ERROR.NOT_ENOUGH_REPLICAS))
+  const { message } = scene.summary().findings.find(({ code }) => code === 'slow-replication')!
+  expect(message.includes('Then a-0 refused writes')).toBe(isDated)
+})
+
+it.each([
+  [8000, 'slow-replication-1'],
+  [60_000, null],
+])('gives overlapping waits behind a transaction one cause, if the longest ends at %i ms', (end, cause) => {
+  const scene = new Scene()
+  const consumers = [scene.connect('audit'), scene.connect('shop')]
+  const respond = scene.connect('pay').send(0, 'Produce v9', produce(ten))
+  run(consumers, held(100))
+  respond(7000, produced(0))
+  run(consumers, held(7500))
+  consumers[0]!.close(7600, 'client')
+  run(consumers.slice(1), held(end))
+  const waits = scene.summary().findings.filter(({ code }) => code === 'open-transaction')
+  expect(waits).toMatchObject([{ cause, clients: ['audit', 'shop'] }])
+})
+
+const ledBy = (leaderId: number, replicaNodes: number[]): Body => ({
+  brokers: [1, 2, 3].map((nodeId) => ({ nodeId, host: `10.0.0.${nodeId}`, port: 9092 })),
+  topics: [{ name: 'a', partitions: [{ leaderId, replicaNodes, isrNodes: replicaNodes }] }],
+})
+
+it.each([
+  [[3, 1, 2], ['broker-down']],
+  [
+    [2, 1, 3],
+    ['broker-down', 'error-response'],
+  ],
+])('judges an error on replicas %j before broker 3 stops, where the former leader is unknown', (replicas, codes) => {
+  const scene = new Scene()
+  const [link, other] = [scene.connect(), scene.connect('shop', 3)]
+  run([link], read(0, 0, 0, { errorCode: ERROR.UNKNOWN_LEADER_EPOCH }), read(100, 0, 0))
+  run([other], call(200, 'Metadata v9', ALL_TOPICS, ledBy(1, replicas)), close(20_000))
+  scene.connect('shop', 3, 20_100).refuse()
+  run([link], read(21_000, 0, 0))
+  expect(codesOf(scene).sort()).toEqual(codes)
+})
+
+it('tells a long search for the new leader once', () => {
+  const scene = new Scene()
+  const link = scene.connect()
+  const refused = (ms: number): Step => write(ms, -1, ERROR.NOT_LEADER_OR_FOLLOWER)
+  run([link], call(0, 'Metadata v9', ALL_TOPICS, ledBy(1, [1, 2])), ...[100, 4000, 8000].map(refused))
+  run([link], call(8100, 'Metadata v9', ALL_TOPICS, ledBy(2, [1, 2])))
+  run([scene.connect('shop', 2)], write(8200, 0))
+  expect(causesOf(scene)).toMatchObject([{ code: 'stale-leader', severity: 'warning' }])
+})
+
 describe('a broker that Metadata drops', () => {
   const listing = (ms: number, nodes: number[], leaderId: number): Step =>
     call(ms, 'Metadata v9', ALL_TOPICS, {
@@ -197,6 +258,17 @@ describe('a broker that Metadata drops', () => {
       ['broker-down-1', 3],
       ['broker-down-2', 3],
     ])
+  })
+
+  it.each([1, 3])('%i times says each time that writes were refused', (count) => {
+    const steps = times(count).flatMap((i) => {
+      const ms = 600_000 * i
+      const refused = times(5).map((n) => write(ms + 2000 + 4000 * n, -1, ERROR.NOT_ENOUGH_REPLICAS))
+      return [...absence(ms), ...refused, write(ms + 31_000, 10 * i)].sort((a, b) => a[0] - b[0])
+    })
+    expect(causesOf(play(steps, 3)).map(({ code, message }) => [code, message.includes('too few replicas')])).toEqual(
+      times(count).map(() => ['broker-down', true]),
+    )
   })
 
   it('does not explain a write that has failed all along', () => {

@@ -54,6 +54,7 @@ export class IncidentFinder {
         Object.assign(one, { number: i === 0 ? whole.number : ++lastNumber }),
       ),
     )
+    shareCauses(symptoms)
     return joinAlike(symptoms)
       .map((all) => all.sort((a, b) => a.number - b.number))
       .sort((a, b) => a[0]!.number - b[0]!.number)
@@ -110,13 +111,25 @@ export class IncidentFinder {
   }
 }
 
+/** A cause can fit the part of an event that one client sees, and not the whole. */
+function shareCauses(symptoms: readonly Symptom[]): void {
+  const shared = symptoms.filter(({ result }) => result.alike?.hasOneCause)
+  for (const event of groupBy(shared, ({ result }) => result.alike!.kind).flatMap(splitUnrelated)) {
+    const { cause } = maxBy(event, ({ start, end }) => end - start)
+    for (const one of event) Object.assign(one, { cause })
+  }
+}
+
 function joinAlike(symptoms: readonly Symptom[]): Symptom[][] {
   const kindOf = (one: Symptom): unknown =>
     one.result.alike ? `${one.cause ?? ''} ${one.result.alike.kind ?? ''}` : one
   return groupBy(symptoms, kindOf).flatMap((all) =>
-    all.length === 1 || all[0]!.cause !== null ? [all] : splitByTime(all).flatMap(splitByOrigin).flatMap(splitByTime),
+    all.length === 1 || all[0]!.cause !== null ? [all] : splitUnrelated(all),
   )
 }
+
+const splitUnrelated = (all: readonly Symptom[]): Symptom[][] =>
+  splitByTime(all).flatMap(splitByOrigin).flatMap(splitByTime)
 
 const splitByTime = (all: readonly Symptom[]): Symptom[][] =>
   splitAtPauses(all, (one) => one.result.alike!.span ?? one, all[0]!.result.alike!.maxGap ?? MAX_GAP_MICROS)

@@ -150,6 +150,21 @@ it('says that a consumer waits on a topic that it has created itself', () => {
   expect(scene.summary().clients[0]!.activity).toEqual(['Its Metadata requests likely created a.'])
 })
 
+it.each([
+  ['a topic that appears right after a late start', 0, 0, []],
+  ['a consumer whose fetch session is older than the capture', 5000, 7, []],
+  ['a later topic and a new fetch session', 5000, 0, ['info topic-created']],
+])('judges %s', (_, ms, sessionEpoch, expected) => {
+  const scene = new Scene()
+  const link = scene.connect()
+  scene.list.connections[0]!.isOlderThanCapture = true
+  const topics = [{ name: 'a' }]
+  link.call(ms, 'Metadata v9', { topics, allowAutoTopicCreation: true }, { topics: [{ name: 'a', errorCode: 3 }] })
+  link.call(ms + 200, 'Metadata v9', { topics }, metadata(1))
+  fetch(link, ms + 300, 0, 0, {}, { sessionId: 1, sessionEpoch })
+  expect(scene.findings()).toEqual(expected)
+})
+
 describe('requests without a response', () => {
   /** Each connection works for a while, and then loses a request, which the client gives up after 4 s. */
   const lose = (idleMs: number, lifeMs: number, records = ten) => {

@@ -211,7 +211,9 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
     owner && `${ownsAll ? 'It' : `On ${proven.reader.partition.name}, it`} is transaction ${owner.id} of ${who}.`
   const where =
     all.length > 1
-      ? formatNames(longestFirst.map((one) => `${one.reader.partition.name} (${formatNumber(one.heldBack.offsets)})`))
+      ? formatNames(
+          longestFirst.map((one) => `${one.reader.partition.name} (${formatCount(one.heldBack.offsets, 'offset')})`),
+        )
       : `${partition.name} at offset ${stableOffset}`
   const bound = all.some(({ heldBack }) => formatDuration(lengthOf(heldBack)) !== formatDuration(end - start))
     ? 'up to '
@@ -225,7 +227,12 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
     start,
     end,
     // A wait whose producer is known is the most useful example.
-    alike: { ...allClients('waited behind an open transaction', owner), maxGap: 0, ...(owner && { weight: Infinity }) },
+    alike: {
+      ...allClients('waited behind an open transaction', owner),
+      maxGap: 0,
+      hasOneCause: true,
+      ...(owner && { weight: Infinity }),
+    },
     what: `${client.name} waited ${bound}${formatDuration(end - start)} behind an open transaction on ${where}; ${held}.${whose ? ` ${whose}` : ''}`,
     advice: adviseFor(
       producer?.party ?? UNKNOWN_CLIENT,

@@ -14,13 +14,14 @@ import { isMembershipError } from '../../usual-errors.ts'
 import { hasCode } from '../codes.ts'
 import { locateError } from './error-text.ts'
 import { inFrame, step } from '../evidence.ts'
-import type { FindingVerdict } from '../finding.ts'
+import type { FindingVerdict, ScopedFinding } from '../finding.ts'
 import {
   allClients,
   applicationOf,
   type FindingRule,
   formatTime,
   isInEpisodeOf,
+  isWithinMargin,
   LONG_RECOVERY_MICROS,
   overlaps,
   type SeenFrame,
@@ -371,6 +372,9 @@ function describeMisrouting(
       isInEpisodeOf(other, self) &&
       other.scope.touches(self.scope.topics) &&
       other.error === ERROR.NOT_LEADER_OR_FOLLOWER &&
-      (other.code === 'retries' || other.severity === 'info'),
+      (other.code === 'retries' || other.severity === 'info' || isDelayDuring(other, self)),
   }
 }
+
+const isDelayDuring = (a: ScopedFinding, b: ScopedFinding): boolean =>
+  a.outcome === 'delayed' && isWithinMargin(a, b.start, b.end)

@@ -73,8 +73,16 @@ export class OwnMoves {
     if (isNextHandover) return false
     if (isAtBroker && this.#isLateNotice(other)) return true
     if (isTurnedAway || moves.some((one) => this.#own.has(one))) return true
+    if (moves.length === 0 && this.#isUnseenHandover(other)) return true
     const isElsewhere = moves.length > 0 && moves.every(({ from, to }) => from !== node && to !== node)
     return isElsewhere ? false : undefined
+  }
+
+  /** After a late start, the first leader that a capture shows can be the new one. The first replica usually led before. */
+  #isUnseenHandover({ start, scope }: ScopedFinding): boolean {
+    return (
+      isInShutdown(this.absence, start) && scope.partitions.some(({ replicas }) => replicas?.[0] === this.absence.node)
+    )
   }
 
   /** A client that seldom uses a partition learns only at its next request that the broker has lost it. */

@@ -75,7 +75,7 @@ function describeSlowPath(model: ClusterModel, delay: Delay): RuleResult {
     ...describeDelay(model, delay),
     subject: { kind: 'broker', name: model.brokers.nameOf(listener) },
     count: 1,
-    what: `${sentences(evidence)} That delays ${clientsOf(delay.waits)}.`,
+    what: `${sentences(evidence)} The longest waits were those of ${clientsOf(delay.waits)}.`,
     advice:
       'A delay that every request has is likely on the way there. Check the network and proxies, then the request queue of the broker.',
     evidence,
