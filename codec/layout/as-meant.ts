@@ -8,6 +8,7 @@
  * Bytes that the fix removes get a row of their own, so the leaves still cover every byte once. Values are those of the
  * fixed bytes, except that a size or checksum stays as it was written. Such a layout is for display, and cannot be edited.
  */
+import { bisect } from '../bytes/bisect.ts'
 import type { Splice } from '../bytes/byte-arrays.ts'
 import type { Value } from '../schema/types.ts'
 import { Graft, shapeIndex } from './graft.ts'
@@ -79,13 +80,7 @@ function placeChanges(changes: readonly Splice[]): PlacedChange[] {
 
 /** The last change that begins at or before an offset of the fixed bytes. */
 function findChangeBefore(changes: readonly PlacedChange[], offset: number): PlacedChange | undefined {
-  let low = 0
-  for (let high = changes.length; low < high;) {
-    const middle = (low + high) >> 1
-    if (changes[middle]!.fixedStart <= offset) low = middle + 1
-    else high = middle
-  }
-  return changes[low - 1]
+  return changes[bisect(0, changes.length, (i) => changes[i]!.fixedStart <= offset) - 1]
 }
 
 class MeantLayout extends Layout {

@@ -1,4 +1,5 @@
 /** A client can get one error in each of several incidents. An episode is a run of occurrences without a long pause. */
+import { bisect } from '../../bytes/bisect.ts'
 import { pushBounded } from '../../conversation/bounded-collections.ts'
 import type { FrameIndex, Micros } from '../../conversation/units.ts'
 import type { SeenFrame } from '../model/seen-frame.ts'
@@ -56,12 +57,6 @@ export class Episodes<State> {
   }
 
   #find(frame: FrameIndex): State {
-    let low = 0
-    for (let high = this.#all.length - 1; low < high;) {
-      const middle = (low + high + 1) >> 1
-      if (this.#all[middle]!.first <= frame) low = middle
-      else high = middle - 1
-    }
-    return this.#all[low]!.state
+    return this.#all[bisect(1, this.#all.length, (i) => this.#all[i]!.first <= frame) - 1]!.state
   }
 }

@@ -2,6 +2,7 @@
  * A value of the model. A capture shows messages, not memory, so a value is unknown until a field has it, and remembers that
  * field. Where a `ValueHistory` is kept, it also remembers its earlier values.
  */
+import { bisect } from '../../bytes/bisect.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { type PartitionRow, rowPath } from '../facts/partition-rows.ts'
 
@@ -129,13 +130,7 @@ export class Observed<Value> {
   /** How many earlier values began at or before a frame. */
   #countUpTo(frame: number): number {
     const earlier = this.#earlier ?? []
-    let low = 0
-    for (let high = earlier.length / ENTRY_LENGTH; low < high;) {
-      const middle = (low + high) >> 1
-      if ((earlier[middle * ENTRY_LENGTH] as number) <= frame) low = middle + 1
-      else high = middle
-    }
-    return low
+    return bisect(0, earlier.length / ENTRY_LENGTH, (i) => (earlier[i * ENTRY_LENGTH] as number) <= frame)
   }
 }
 

@@ -2,6 +2,7 @@
  * Finds the periods in which a broker was down. All its connections together show when it was responding. A gap between these
  * periods is an outage if the broker refused connections in it, or closed them all and the cluster went on without it.
  */
+import { bisect } from '../../bytes/bisect.ts'
 import type { Micros } from '../../conversation/units.ts'
 import { METADATA_TOPIC } from '../facts/topic-index.ts'
 import type { ClusterModel } from './model.ts'
@@ -84,13 +85,8 @@ function gapsOf(sessions: readonly Session[]): Gap[] {
 }
 
 function gapAt(gaps: readonly Gap[], time: number): Gap | undefined {
-  let low = 0
-  for (let high = gaps.length - 1; low < high;) {
-    const middle = (low + high) >> 1
-    if (gaps[middle]!.before <= time) low = middle + 1
-    else high = middle
-  }
-  return gaps[low]!.after <= time ? gaps[low] : undefined
+  const gap = gaps[bisect(0, gaps.length - 1, (i) => gaps[i]!.before <= time)]!
+  return gap.after <= time ? gap : undefined
 }
 
 const openedAt = ({ connection }: Session): number => connection.time ?? 0

@@ -2,6 +2,7 @@
  * The parts of the model that only the state panel needs, and the subjects that each frame concerns. They run only
  * where history is kept, after the other parts have seen the frame.
  */
+import { bisect } from '../../bytes/bisect.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
@@ -176,13 +177,7 @@ export class StateHistory {
 
   /** The number of entries in `#frames` up to and including this frame. */
   #countUpTo(frame: number): number {
-    let low = 0
-    for (let high = this.#frames.length; low < high;) {
-      const middle = (low + high) >> 1
-      if (this.#frames[middle]! <= frame) low = middle + 1
-      else high = middle
-    }
-    return low
+    return bisect(0, this.#frames.length, (i) => this.#frames[i]! <= frame)
   }
 }
 

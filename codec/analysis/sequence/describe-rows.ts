@@ -2,6 +2,7 @@
  * Gives the rows of a sequence their titles and labels. Only this step reads bytes, so the page runs it just for the
  * rows in view.
  */
+import { bisect } from '../../bytes/bisect.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
@@ -120,13 +121,7 @@ function describeFold(sequence: Sequence, range: FrameRange, isOpen: boolean): O
 
 /** The row of a close stands at the next frame that is drawn, which can be much later. */
 export function lastFrameBy(list: FrameList, time: number, end: number): number {
-  let low = Math.min(list.first, end)
-  for (let high = end; low < high;) {
-    const middle = (low + high) >> 1
-    if (list.time(middle) <= time) low = middle + 1
-    else high = middle
-  }
-  return low - 1
+  return bisect(Math.min(list.first, end), end, (frame) => list.time(frame) <= time) - 1
 }
 
 /** Nodes find the leader of the KRaft quorum by trial, and learn of a new epoch by being refused (KIP-595). */

@@ -2,6 +2,7 @@
  * The rows of a sequence diagram as columns of integers, so that millions fit, and the bars that run through them. A bar
  * spans the rows from a request that a broker holds to its response, in one of the side-by-side slots of that lane.
  */
+import { bisect } from '../../bytes/bisect.ts'
 import { Ints } from '../../conversation/ints.ts'
 import type { Bar } from './diagram.ts'
 
@@ -102,13 +103,7 @@ export class RowTable {
   rowAt(frame: number): number {
     const moved = this.#movedRows.get(frame)
     if (moved !== undefined) return moved
-    let low = 0
-    for (let high = this.length; low < high;) {
-      const middle = (low + high) >> 1
-      if (this.positionOf(middle) <= frame) low = middle + 1
-      else high = middle
-    }
-    return low - 1
+    return bisect(0, this.length, (row) => this.positionOf(row) <= frame) - 1
   }
 }
 

@@ -3,6 +3,7 @@
  * have millions, so they are columns. One walk from the last batch to the first makes them, because a batch's fate is decided
  * by what follows it.
  */
+import { bisect } from '../../bytes/bisect.ts'
 import { API } from '../../catalog/api-keys.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { BATCH_KINDS, type BatchIndex, COLUMN, COLUMNS, MAX_BLOCK_ROWS } from '../model/batch-index.ts'
@@ -110,13 +111,7 @@ export class LogRuns {
 
   /** The run that has an offset, or the nearest. */
   find(offset: number): number {
-    let low = this.from
-    for (let high = this.to - 1; low < high;) {
-      const middle = (low + high + 1) >> 1
-      if (this.firsts[middle]! <= offset) low = middle
-      else high = middle - 1
-    }
-    return low
+    return bisect(this.from + 1, this.to, (run) => this.firsts[run]! <= offset) - 1
   }
 
   #prepend(first: number, code: number, row: number): void {

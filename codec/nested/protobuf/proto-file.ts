@@ -1,4 +1,5 @@
 /** One .proto file as protobufjs parses it, with errors that name a line. */
+import { bisect } from '../../bytes/bisect.ts'
 import protobuf from 'protobufjs'
 import { InvalidSchema, type SchemaDocument } from '../registry/document.ts'
 
@@ -103,13 +104,7 @@ function findFailingLine(text: string, message: string, parse: (source: string) 
       return (error as Error).message === message
     }
   }
-  let [low, high] = [1, lines.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (fails(middle)) high = middle
-    else low = middle + 1
-  }
-  return low
+  return bisect(1, lines.length, (count) => !fails(count))
 }
 
 /** The full names that the type of a field can mean, from the innermost scope outwards. */
