@@ -17,7 +17,10 @@ import {
   FrameList,
   nameOpenVersions,
   formatDamagedLine,
+  explainRefusedHex,
   formatInputProblem,
+  HALF_BYTE,
+  parseTypedHex,
   isInputProblem,
   isMeantAsMessage,
   isMisread,
@@ -140,7 +143,13 @@ function withPrecedents(frames: readonly FoundFrame[]): FoundFrame[] {
 /** All bytes of a text, in any form. Rejects with an error message if it has none. */
 export async function readBytes(text: string): Promise<Uint8Array> {
   const { input: parsed, frames } = await findFrames(text)
-  if (isInputProblem(parsed)) throw new Error(formatInputProblem(parsed))
+  if (isInputProblem(parsed)) {
+    // A byte or two are too few to be recognised, but a grid expects hex.
+    const typed = parseTypedHex(text)
+    if (typed?.length) return typed
+    const hasHalfByte = !typed && explainRefusedHex(text) === HALF_BYTE
+    throw new Error(hasHalfByte ? `Did not write ${HALF_BYTE}` : formatInputProblem(parsed))
+  }
   const parts = parsed.chunks.map(({ bytes }) => bytes)
   // The entries of a request log are values, which are encoded frame by frame.
   if (parts.length === 0) for await (const { bytes } of frames) parts.push(bytes)

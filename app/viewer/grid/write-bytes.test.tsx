@@ -201,6 +201,17 @@ test('where keys are text, what is pasted is text, and Backspace takes away whol
   }
 })
 
+test('a short paste is read as typed hex is', async () => {
+  const user = await renderApp('api/OffsetDelete/?values=example')
+  await enterAt(user, 'header.correlationId')
+  await navigator.clipboard.writeText('104, 105')
+  await user.paste()
+  await screen.findAllByText(/hex needs two digits per byte/)
+  await navigator.clipboard.writeText('0x1')
+  await user.paste()
+  await expectValue('request', 'header.correlationId', String(0x01000007))
+})
+
 test('bytes go in front of the value of a record too', async () => {
   const user = await renderApp('api/Produce/?v=9&values=example')
   const value = `${BATCH}.records[0].value`
