@@ -29,6 +29,8 @@ export interface ShownBytes {
   /** In a comparison: the path that corresponds to the selection on the other side, and the bytes that do not differ. */
   readonly counterpart?: string | undefined
   readonly isSame?: ((layout: Layout, offset: number) => boolean) | undefined
+  /** Set while a comparison lists only its differences. Find then visits no other row. */
+  readonly isListed?: ((layout: Layout, row: number) => boolean) | undefined
   /** What the last version step did to a row, or to a tagged field that its struct lacks. */
   readonly stepOf?: (layout: Layout, row: number, absent?: ResolvedField) => RowStep | undefined
 }

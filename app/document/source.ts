@@ -59,6 +59,8 @@ export interface DocumentSource {
   /** How the bytes are decoded. */
   readonly spec: FrameSpec
   readonly formats: Formats
+  /** Only on its way to another page: the names of topic ids, as its own page knew them. */
+  readonly topicNames?: KnownTopics['names'] | undefined
 }
 
 /** The most rows for decoded keys and values. Every keystroke decodes them again. */

@@ -3,6 +3,7 @@
  * Chromium ignores them after 200. So a burst is delayed and merged, and a refused write is retried. Meanwhile `currentUrl` and
  * `currentEntry` give what is about to be written, so read them instead of `location` and `history.state`.
  */
+import type { StoredTopicNames } from '../document/topic-names.ts'
 import { onFlushWrites } from '../ui/flush-writes.ts'
 import type { RecordRef } from '../workers/conversation/record-list.ts'
 
@@ -14,6 +15,8 @@ export interface HistoryEntry {
   readonly document?: string
   /** The revision of the editor's document that the URL holds in full; 0 or absent if there is none. */
   readonly revision?: number
+  /** The names of the topic ids in the frames of the editor or of Compare. */
+  readonly topicNames?: StoredTopicNames
   /** The filter of the table of pasted records. */
   readonly recordFilter?: string
   /** The open record of the exchange or batch that the URL names. */

@@ -1,5 +1,12 @@
-/** The errors that a well-formed response reports, shown below its tree. */
-import { type LabelPart, outlineFrame, type ReportedError, reportErrors } from '../../codec/index.ts'
+/** The errors and under-replicated partitions that a well-formed response reports, shown below its tree. */
+import {
+  type FrameReport,
+  type LabelPart,
+  listUnderReplicated,
+  outlineFrame,
+  type ReportedError,
+  stateReport,
+} from '../../codec/index.ts'
 import type { Paint } from '../process/colours.ts'
 import type { DiagnosedFrame } from './decode-frames.ts'
 
@@ -18,5 +25,8 @@ export function formatReportedErrors({ diagnosis, verdict }: DiagnosedFrame, pai
     line.push(error)
   }
   const paintPart = ({ kind, text }: LabelPart): string => (kind === 'error' ? paint('error', text) : text)
-  return [...lines.values()].map((errors) => reportErrors(layout, errors, 'The response').map(paintPart).join(''))
+  const reports = [...lines.values()].map((errors): FrameReport => ({ layout, errors, underReplicated: [] }))
+  const underReplicated = listUnderReplicated(layout)
+  if (underReplicated.length > 0) reports.push({ layout, errors: [], underReplicated })
+  return reports.map((report) => stateReport(report, 'The response').map(paintPart).join(''))
 }

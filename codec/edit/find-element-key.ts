@@ -1,7 +1,7 @@
 /** Reads the key of an array's element from a layout: the name of a topic, a partition, a member or a broker. */
 import { ZERO_UUID } from '../bytes/uuid.ts'
 import type { Layout } from '../layout/layout.ts'
-import { PARTITION_FIELDS, TOPIC_NAME_FIELDS } from '../schema/identifying-fields.ts'
+import { PARTITION_FIELDS, PARTITION_LIST_FIELDS, TOPIC_NAME_FIELDS } from '../schema/identifying-fields.ts'
 import { findNamingField } from './element-keys.ts'
 
 export type TopicNames = ReadonlyMap<string, string> | undefined
@@ -12,12 +12,14 @@ const ID_LETTERS = 6
 export const nameTopicId = (id: string, names: TopicNames): string => names?.get(id) ?? `${id.slice(0, ID_LETTERS)}…`
 
 export interface ElementKey {
-  /** The row of the field that names the element. */
+  /** The row of the field that names the element. A number in a list of partitions is its own key. */
   readonly row: number
   /** `orders`, `orders-2`, `broker 1`. It is not escaped. */
   readonly text: string
-  /** For a partition: the element whose topic is part of the text. */
+  /** For a partition: the struct whose topic is part of the text. */
   readonly topicOwner?: number
+  /** Whether the text has the start of an id, for want of a name. */
+  readonly isAbbreviated: boolean
 }
 
 /** The rows of a struct's scalar fields that are set, and no secret. */
@@ -30,37 +32,62 @@ function listSetFields(layout: Layout, struct: number): number[] {
   })
 }
 
-function formatKey(layout: Layout, row: number, names: TopicNames): string {
+function readKey(layout: Layout, row: number, names: TopicNames): ElementKey {
   const { code, field, name } = layout.shape(row)
   const value = layout.value(row) as string | number | bigint
-  if (typeof value === 'string') return code === 'uuid' ? nameTopicId(value, names) : value
-  return `${field?.schema.entityType === 'brokerId' ? 'broker' : name} ${value}`
+  const text = String(value)
+  if (code === 'uuid') return { row, text: nameTopicId(text, names), isAbbreviated: !names?.has(text) }
+  const noun = field?.schema.entityType === 'brokerId' ? 'broker' : name
+  return { row, text: typeof value === 'string' ? text : `${noun} ${text}`, isAbbreviated: false }
+}
+
+/** The schemas of some records and assignors begin their names in lower case. */
+function isOneOf(layout: Layout, row: number, fields: readonly string[]): boolean {
+  const name = layout.shape(row).field?.name ?? ''
+  return fields.includes(name.charAt(0).toUpperCase() + name.slice(1))
 }
 
 /** The row of a struct's topic name, or else of its topic id; undefined if neither is set. */
 export function findTopicRow(layout: Layout, struct: number): number | undefined {
   const rows = listSetFields(layout, struct)
-  const findNamed = (names: readonly string[]) => rows.find((row) => names.includes(layout.shape(row).name))
+  const findNamed = (fields: readonly string[]) => rows.find((row) => isOneOf(layout, row, fields))
   return findNamed(TOPIC_NAME_FIELDS) ?? findNamed(['TopicId'])
 }
 
-/** Undefined if the schema gives the element no key, or if that is empty. */
+/** The partition that a row is or has, with its own topic, or else with that of the struct around its array. */
+function findPartitionKey(layout: Layout, holder: number, names: TopicNames): ElementKey | undefined {
+  const { role, code } = layout.shape(holder)
+  const isListedNumber = role === 'element' && code === 'int32' && isOneOf(layout, holder, PARTITION_LIST_FIELDS)
+  const row = isListedNumber ? holder : layout.children(holder).find((one) => isOneOf(layout, one, PARTITION_FIELDS))
+  const index = row === undefined ? undefined : layout.value(row)
+  if (row === undefined || typeof index !== 'number') return undefined
+  for (const topicOwner of role === 'element' ? [holder, layout.lineage(holder).at(-3) ?? holder] : [holder]) {
+    const topicRow = findTopicRow(layout, topicOwner)
+    if (topicRow === undefined) continue
+    const topic = readKey(layout, topicRow, names)
+    return { ...topic, row, topicOwner, text: `${topic.text}-${index}` }
+  }
+  return undefined
+}
+
+/**
+ * Undefined if the schema gives the element no key, or if that is empty. A struct outside an array has one only if it
+ * names a partition, as a cursor does.
+ */
 export function findElementKey(
   layout: Layout,
   element: number,
   names: TopicNames = layout.subject.topicNames,
 ): ElementKey | undefined {
-  if (layout.shape(element).role !== 'element') return undefined
+  const shape = layout.shape(element)
+  const isArray = shape.element !== undefined
+  if (isArray) return undefined
+  const partition = findPartitionKey(layout, element, names)
+  if (partition || shape.role !== 'element') return partition
   const rows = listSetFields(layout, element)
   const field = findNamingField(rows.map((row) => layout.shape(row).field!))
   const row = rows.find((one) => layout.shape(one).field === field)
   if (row === undefined) return undefined
-  if (PARTITION_FIELDS.includes(layout.shape(row).name))
-    // A partition names its topic itself in old versions of the controller's APIs.
-    for (const topicOwner of [element, layout.lineage(element).at(-3) ?? element]) {
-      const topic = findTopicRow(layout, topicOwner)
-      if (topic !== undefined)
-        return { row, topicOwner, text: `${formatKey(layout, topic, names)}-${Number(layout.value(row))}` }
-    }
-  return { row, text: formatKey(layout, row, names) }
+  // Some schemas make the id the key, although the name is beside it.
+  return readKey(layout, field?.name === 'TopicId' ? findTopicRow(layout, element)! : row, names)
 }

@@ -2,6 +2,8 @@
 
 export const TOPIC_NAME_FIELDS: readonly string[] = ['Name', 'Topic', 'TopicName']
 export const PARTITION_FIELDS: readonly string[] = ['PartitionIndex', 'Partition', 'PartitionId', 'Index']
+/** Arrays of partition indexes, if their elements are numbers. */
+export const PARTITION_LIST_FIELDS: readonly string[] = ['Partitions', 'PartitionIndexes', 'PartitionIds']
 export const MEMBER_FIELDS: readonly string[] = ['MemberId', 'GroupInstanceId']
 const OTHER_FIELDS: readonly string[] = [
   'GroupId',

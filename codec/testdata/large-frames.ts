@@ -41,3 +41,18 @@ export async function largeFetch(partitionCount: number): Promise<Uint8Array> {
   })
   return respond(API.Fetch, 12, { responses: [{ topic: 'orders', partitions: await Promise.all(partitions) }] })
 }
+const HEALTHY_PARTITION: StructValue = { leaderId: 1, replicaNodes: [1, 2, 3], isrNodes: [1, 2, 3] }
+
+/** Metadata v12 for `orders`, with a partition for each change to a healthy one. */
+export const ordersMetadata = (changes: readonly StructValue[]): Uint8Array =>
+  respond(API.Metadata, 12, {
+    brokers: count(3, (i) => ({ nodeId: i + 1, host: `kafka-${i + 1}.example`, port: 9092 })),
+    controllerId: 1,
+    topics: [
+      {
+        name: 'orders',
+        topicId: 'oKOmqayvsrW4u77BxMfKzQ',
+        partitions: changes.map((change, partitionIndex) => ({ ...HEALTHY_PARTITION, partitionIndex, ...change })),
+      },
+    ],
+  })

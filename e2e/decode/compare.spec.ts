@@ -24,7 +24,7 @@ test('two pastes show their one real difference, a link opens them, and a broken
   await page.goto('compare/', { waitUntil: 'networkidle' })
   await page.getByRole('textbox', { name: 'Input A' }).fill(metadata(['a', 'c'], 1))
   await page.getByRole('textbox', { name: 'Input B' }).fill(metadata(['a', 'b', 'c'], 2))
-  await expect(differences(page)).toHaveText([/\+ added.*"b"/])
+  await expect(differences(page)).toHaveText([/\+ added.*MetadataRequestTopicb$/])
   await page.getByRole('checkbox', { name: 'Show 3 incidental' }).check()
   await expect(differences(page)).toHaveCount(4)
   expect(await severeFindings(page)).toEqual([])
@@ -32,7 +32,7 @@ test('two pastes show their one real difference, a link opens them, and a broken
   const link = await page.getByRole('dialog').getByRole('textbox').inputValue()
   await page.goto('about:blank')
   await page.goto(link)
-  await expect(differences(page)).toHaveText([/\+ added.*"b"/])
+  await expect(differences(page)).toHaveText([/\+ added.*MetadataRequestTopicb$/])
   await page.getByRole('button', { name: 'Inputs' }).click()
   await page.getByRole('textbox', { name: 'Input B' }).fill(metadata(['a', 'c'], 2).replace('73686f7000', '73686f70'))
   await expect(

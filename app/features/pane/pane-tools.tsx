@@ -7,6 +7,7 @@ import { getApi } from '../../../codec/index.ts'
 import { useBroker } from '../../document/broker-store.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
+import { sourceWithNames } from '../../document/topic-names.ts'
 import { useCompareItems } from '../compare/compare-menu.tsx'
 import { sendOrExplain } from '../send/send-button.tsx'
 import { IconButton } from '../../ui/button.tsx'
@@ -123,7 +124,11 @@ function MoreMenu(labels: MenuLabels) {
   const hasBroker = useBroker(({ isEnabled }) => isEnabled)
   const isPhone = useMedia(NARROW)
   const pageItems = usePageItems(isPhone)
-  const compare = useCompareItems(state, frame.findOriginal?.() ?? document.original, tools.listPeers?.() ?? [])
+  const compare = useCompareItems(
+    sourceWithNames(document),
+    frame.findOriginal?.() ?? document.original,
+    tools.listPeers?.() ?? [],
+  )
   const copyFrame = useCopyGroups('frame')
   const copySelection = useCopyGroups('selection')
   // The grid's state is read when the menu opens, because the style sheet and the selection can change it too.

@@ -4,6 +4,7 @@ import type { SendAttempt } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { sourceOfResponse, type DocumentSource } from '../../document/source.ts'
+import { sourceWithNames } from '../../document/topic-names.ts'
 import { apiHref, navigate } from '../../routing/router.ts'
 
 /** A frame that the page of an API can show. */
@@ -43,12 +44,13 @@ export function openExchange(frame: WholeFrame, partner?: DocumentSource, path?:
 }
 
 /** Opens a frame of a pane in the editor, with the field that is selected in it. */
-export function openDocument({ id, store }: ByteDocument, partner?: ByteDocument): void {
-  const state = store.getState()
+export function openDocument(document: ByteDocument, partner?: ByteDocument): void {
+  const { id, store } = document
+  const frame = sourceWithNames(document)
   const { selected } = selectionStore.getState()
   const path = selected?.document === id ? selected.path : undefined
-  const batch = state.opened.find(({ layout }) => (layout?.row(path ?? '') ?? -1) > 0)
-  if (isWholeFrame(state)) openExchange(state, partner?.store.getState(), path, batch?.path)
+  const batch = store.getState().opened.find(({ layout }) => (layout?.row(path ?? '') ?? -1) > 0)
+  if (isWholeFrame(frame)) openExchange(frame, partner?.store.getState(), path, batch?.path)
 }
 
 /** Whether two frames can be on one page. */
@@ -64,7 +66,12 @@ export function openSentExchange(request: DocumentSource, attempt: SendAttempt):
   if (!bytes || !spec || !api) return
   const version = Math.min(request.spec.version ?? 0, api.versions.hi)
   navigate(apiHref(api.name, `?v=${version}&values=imported&side=response`), {
-    request: { bytes: attempt.bytes, spec: { ...spec, side: 'request', version }, formats: request.formats },
+    request: {
+      bytes: attempt.bytes,
+      spec: { ...spec, side: 'request', version },
+      formats: request.formats,
+      topicNames: request.topicNames,
+    },
     response: sourceOfResponse(attempt.bytes, { bytes, spec }),
     attempt,
   })

@@ -6,6 +6,7 @@
 import { type ApiInfo, ASTERISK, crc32c, sameBytes, type Side, SIDES, utf8Encode } from '../../../codec/index.ts'
 import { createAutosave, type DocumentSnapshot } from '../../document/autosave.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
+import { addTopicNames, readTopicNames, type StoredTopicNames, writeTopicNames } from '../../document/topic-names.ts'
 import { claimDocument, storedDocuments } from '../../features/recent/site-storage.ts'
 import { noteEdited, renameDocument } from '../../features/recent/open-documents.ts'
 import { apiHref, type Visit } from '../../routing/router.ts'
@@ -28,6 +29,8 @@ export interface StoredExchange extends Partial<Readonly<Record<Side, StoredSide
   readonly addressed?: number
   /** Releases up to 1.2.0 neither write nor read it. */
   readonly basis?: StoredBasis
+  /** Releases up to 1.4.0 neither write nor read it. */
+  readonly topicNames?: StoredTopicNames
 }
 
 /** The checksum of the bytes in a URL; 0 where it has none. */
@@ -78,6 +81,7 @@ export async function restoreExchange(
   const found = await storedDocuments.read(visit.document)
   const stored = found && parseStoredExchange(found.content, exchange.api)
   if (!stored) return undefined
+  for (const side of SIDES) addTopicNames(exchange[side], readTopicNames(stored.topicNames))
   const isInUrl = isSame(inUrl, stored)
   const { revision } = exchange.store.getState()
   const isFromOtherTab = (stored.revision ?? 0) > Math.max(revision, readTabRevision(visit.document))
@@ -194,6 +198,7 @@ export function createSnapshot(exchange: EditorExchange): DocumentSnapshot | nul
     filling,
     revision,
     ...Object.fromEntries(sides),
+    ...writeTopicNames(exchange.request.topics?.names),
     ...(basis.sides.length > 0 && { basis: basis.content }),
   }
   return {

@@ -6,6 +6,7 @@ import { onFlushWrites } from '../../ui/flush-writes.ts'
 import { FILLING_LABELS, frameOf, type Filling } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { type DocumentSource } from '../../document/source.ts'
+import { addTopicNames, collectTopicNames, readTopicNames, writeTopicNames } from '../../document/topic-names.ts'
 import { currentEntry, currentUrl } from '../../routing/browser-history.ts'
 import { requestsExample, defaultVersion } from '../../routing/route-of.ts'
 import { replacePageUrl, type Visit } from '../../routing/router.ts'
@@ -50,6 +51,11 @@ export function beginExchange({ route, document, handover }: Visit): EditorExcha
     view: { ...(shownSide && { isBoth: readStoredView().isBoth ?? false }), ...decodeView(query) },
   })
   exchange.store.setState({ revision: urlRevision(), ...(shownSide && { shownSide }) })
+  const topicNames = new Map([
+    ...readTopicNames(currentEntry()?.topicNames),
+    ...collectTopicNames(SIDES.map((side) => handover[side])),
+  ])
+  for (const side of SIDES) addTopicNames(exchange[side], topicNames)
   watchSecrets(exchange)
   openExchanges.set(document, exchange)
   return exchange
@@ -183,7 +189,10 @@ function writeUrlOnChange(exchange: EditorExchange, visit: Visit): () => void {
     timer = undefined
     const { search, hash, omitted } = buildUrlParts(exchange)
     const lacksEdits = omitted !== undefined || (hash.length <= 1 && exchange.hasEdits())
-    replacePageUrl(visit, search, hash, { revision: lacksEdits ? 0 : exchange.store.getState().revision })
+    replacePageUrl(visit, search, hash, {
+      revision: lacksEdits ? 0 : exchange.store.getState().revision,
+      ...writeTopicNames(exchange.request.topics?.names),
+    })
   }
   const scheduleWrite = (): void => {
     clearTimeout(timer)

@@ -2,6 +2,7 @@
 import type { KeyboardEvent } from 'react'
 import { formatRange, type ApiInfo } from '../../../codec/index.ts'
 import { useBroker } from '../../document/broker-store.ts'
+import { sourceWithNames } from '../../document/topic-names.ts'
 import { compareVersions } from '../../features/compare/compare-menu.tsx'
 import { isWholeFrame } from '../../features/share/open-exchange.ts'
 import { IconButton } from '../../ui/button.tsx'
@@ -46,7 +47,7 @@ function useBrokerRange({ apiKey }: ApiInfo) {
 
 function compare(exchange: EditorExchange): void {
   const { shownSide } = exchange.store.getState()
-  const frame = exchange[shownSide].store.getState()
+  const frame = sourceWithNames(exchange[shownSide])
   if (isWholeFrame(frame))
     compareVersions(frame, exchange[shownSide === 'request' ? 'response' : 'request'].store.getState())
   else say('Only a whole frame can be converted to another version')

@@ -7,11 +7,11 @@ import {
   findSecrets,
   hexDigits,
   hexPairs,
-  isIdentifyingField,
   labelType,
   labelValue,
   type Layout,
   meaningOf,
+  nameElement,
   type Pair,
   plural,
 } from '../../../codec/index.ts'
@@ -33,6 +33,7 @@ import {
 import { barStore } from '../../viewer/find/open-bar.ts'
 import { fieldStart } from '../../viewer/grid/leaves.ts'
 import { SteadyRow } from '../../viewer/steady-row.tsx'
+import { nameListedPartition, nameTopic } from '../../viewer/tree/describe-row.ts'
 import { fieldWireType } from '../../viewer/tree/row-labels.ts'
 import { RowBytes } from '../../viewer/tree/row-bytes.tsx'
 import { SIZE_AND_HEADER_PATHS, summaryText } from '../../viewer/tree/row-summary.tsx'
@@ -40,6 +41,8 @@ import { otherSlot, type Slot } from './comparison.ts'
 import type { ListedPairs } from './listed-pairs.ts'
 
 const ROW_HEIGHT = 24
+/** How many rows stay in view above one that was chosen outside the list, to show its element. */
+const CONTEXT_ROWS = 3
 const PAGE_ROWS = 15
 const MAX_SHOWN_BYTES = 6
 const KEYS = 'Press N or P for the next or previous difference, Left or Right to choose a side, and Enter to edit.'
@@ -78,8 +81,11 @@ export function AlignedTree(props: AlignedTreeProps) {
     const hasFocus = element.current?.contains(window.document.activeElement)
     // A match goes to the top: its differences follow it, and in a low window the list's end is out of sight.
     const isMatch = barStore.getState().open?.kind === 'find'
-    const isJump = (isMatch || !isInView) && selectionStore.getState().selected?.from === 'grid' && !hasFocus
+    const from = selectionStore.getState().selected?.from
+    const isJump = (isMatch || !isInView) && from === 'grid' && !hasFocus
     if (isJump) list.scrollToIndex(active, { align: 'start', offset: -ROW_HEIGHT })
+    else if (from === 'inspector' && !hasFocus)
+      list.scrollToIndex(Math.max(active - CONTEXT_ROWS, 0), { align: 'start' })
     else list.scrollToIndex(active, { align: 'nearest' })
   }, [active])
   useEffect(() => reveal(), [reveal])
@@ -235,6 +241,9 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
   const ownKind = isEditable ? editKind(shape, path) : null
   const kind = isMasked && !isTyped(ownKind) ? null : ownKind
   const meaning = shape.secret === true || shape.notation ? undefined : meaningOf(layout, row)
+  // An element's key may not be listed.
+  const elementName = text === '' ? nameElement(layout, row)?.text : nameListedPartition(layout, row)
+  const knownName = elementName ?? nameTopic(layout, row)
   const isEditing = isSelected && kind !== null
   const [start, end] = [fieldStart(layout, row), layout.end(row)]
   const secrets = secretsShown
@@ -283,7 +292,7 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
           className={`row-value${look === 'null' ? ' is-null' : ''}${kind === null || kind === 'null' ? '' : ' is-typable'}`}
           translate="no"
         >
-          {isFolded ? summarizeHeader(layout) : text || summarize(node)}
+          {isFolded ? summarizeHeader(layout) : text}
         </span>
       )}
       {encoding !== undefined && (isDifferent || !isCompact) && (
@@ -292,13 +301,18 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
           ({encoding})
         </span>
       )}
+      {knownName !== undefined && !isEditing && (
+        <span className="aligned-name" translate="no" title={knownName}>
+          {knownName}
+        </span>
+      )}
       {meaning !== undefined && !isEditing && (
         <span className="aligned-meaning" translate="no">
           {meaning}
         </span>
       )}
       {isEditing && <RowBytes layout={layout} row={row} />}
-      {layout.isLeaf(row) && !isEditing && (
+      {layout.isLeaf(row) && !isEditing && knownName === undefined && (
         <code className="aligned-bytes">
           {hexPairs(layout.bytes, secrets, start, Math.min(end, start + MAX_SHOWN_BYTES)).join(' ')}
           {end - start > MAX_SHOWN_BYTES && '…'}
@@ -314,14 +328,3 @@ const summarizeHeader = (layout: Layout): string =>
       .filter((row) => row >= 0)
       .map((row) => ({ name: layout.name(row), value: [labelValue(layout, row)] })),
   )
-
-/**
- * The name or index that identifies an element. It is shown in the element's row, since its fields may not be listed.
- */
-function summarize({ layout, row, shape }: ComparedNode): string {
-  if (shape.role !== 'element' && shape.role !== 'record') return ''
-  // Any other name will do as a label, and so will a record's key or a broker's id.
-  const isLabel = (name: string): boolean => isIdentifyingField(name) || /Name$|^key$|^NodeId$/.test(name)
-  const key = layout.children(row).find((child) => isLabel(layout.shape(child).name))
-  return key === undefined || layout.value(key) === null ? '' : labelValue(layout, key).text
-}

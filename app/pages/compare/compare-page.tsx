@@ -4,7 +4,8 @@ import { useStore } from 'zustand'
 import { exampleFrame, getApi } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { NO_FORMATS } from '../../document/source.ts'
-import { currentUrl } from '../../routing/browser-history.ts'
+import { writeTopicNames } from '../../document/topic-names.ts'
+import { currentEntry, currentUrl } from '../../routing/browser-history.ts'
 import { ClientComparison } from '../../features/compare/clients.tsx'
 import { Conversation } from '../../features/conversation/conversation-store.ts'
 import { usePageCommands } from '../../routing/page-commands.ts'
@@ -27,7 +28,8 @@ const URL_DELAY_MS = 300
 const comparisons = new Map<string, ComparisonModel>()
 
 function openComparison({ document, handover }: Visit): ComparisonModel {
-  const comparison = comparisons.get(document) ?? new ComparisonModel(handover, currentUrl())
+  const comparison =
+    comparisons.get(document) ?? new ComparisonModel(handover, currentUrl(), currentEntry()?.topicNames)
   comparisons.set(document, comparison)
   return comparison
 }
@@ -157,7 +159,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
 function mirrorInUrl(comparison: ComparisonModel, visit: Visit): () => void {
   const write = (): void => {
     const { search = '', hash = '' } = comparison.toLink(false) ?? {}
-    replacePageUrl(visit, search, hash)
+    replacePageUrl(visit, search, hash, writeTopicNames(comparison.topicNames))
   }
   let timer = setTimeout(write, URL_DELAY_MS)
   const schedule = (): void => {

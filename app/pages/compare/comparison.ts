@@ -6,6 +6,7 @@ import { createHistory, type Undoable } from '../../document/history.ts'
 import { decodeFragment, encodeFragment } from '../../document/link-fragment.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
 import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
+import { addTopicNames, collectTopicNames, readTopicNames, type StoredTopicNames } from '../../document/topic-names.ts'
 import { followHeader } from '../../features/paste/chosen-spec.ts'
 import { isWholeFrame } from '../../features/share/open-exchange.ts'
 import type { Visit } from '../../routing/router.ts'
@@ -37,10 +38,14 @@ export class ComparisonModel {
   readonly history = createHistory()
   /** Why the link could not be opened. */
   readonly problem: string | undefined
+  /** Both sides have all of them, so they need not follow a swap or an undo. */
+  readonly topicNames: Map<string, string>
   /** The frames of each side as it was last left. An undo can return to either. */
   #otherSide: readonly DocumentSource[]
 
-  constructor(handover: Visit['handover'], url: Pick<URL, 'search' | 'hash'>) {
+  constructor(handover: Visit['handover'], url: Pick<URL, 'search' | 'hash'>, stored?: StoredTopicNames) {
+    const handed = collectTopicNames([handover.a, handover.b, ...(handover.otherSide ?? [])])
+    this.topicNames = new Map([...readTopicNames(stored), ...handed])
     for (const slot of SLOTS) if (handover[slot]) this.show(slot, handover[slot])
     this.#otherSide = handover.otherSide ?? []
     this.problem = url.hash.length > 1 ? this.#openLink(url) : undefined
@@ -54,6 +59,7 @@ export class ComparisonModel {
       const parts = { history: this.history, specAfter: followHeader }
       this.store.setState({ [slot]: createByteDocument({ id: slot, bytes, spec, formats }, parts) })
     }
+    for (const document of Object.values(this.store.getState())) addTopicNames(document, this.topicNames)
   }
 
   /** Shows a frame that was typed or dropped. Here, filling an empty side is a step too. */
@@ -61,6 +67,8 @@ export class ComparisonModel {
     const { getState, setState } = this.store
     const sides: Undoable<Sides> = { source: getState, restore: (earlier) => setState(earlier, true) }
     if (!getState()[slot]) this.history.record(sides, getState())
+    for (const [id, name] of collectTopicNames([source, getState()[otherSlot(slot)]?.source()]))
+      this.topicNames.set(id, name)
     this.show(slot, source)
   }
 

@@ -1,5 +1,5 @@
 /** Two frames: the count of their differences, both grids, and their trees aligned by field. */
-import { useMemo, useState } from 'react'
+import { useCallback, useMemo, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { useStore } from 'zustand'
 import {
@@ -34,7 +34,8 @@ import { PaneView } from '../../features/pane/pane-view.ts'
 import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import { AlignedTree } from './aligned-tree.tsx'
 import { findComparedVersions, SLOTS, type Slot } from './comparison.ts'
-import { foldHeader, listCompactly, listEveryField, withAncestors } from './listed-pairs.ts'
+import { FieldCounts } from './field-counts.tsx'
+import { createListedTest, foldHeader, listCompactly, listEveryField, withAncestors } from './listed-pairs.ts'
 import { SchemaLine } from './schema-line.tsx'
 
 const SPLIT = { name: 'compare-panes', label: 'Width of A' }
@@ -96,26 +97,39 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
     return pairs.find(({ [slot]: node }) => node && rows.get(node.layout) === node.row)
   }, [selection, slot, pairs, a, b, repair])
   const isEveryField = useStore(paneView.store, (state) => state.isEveryField)
-  const listed = useMemo(() => {
-    const isNeeded = (pair: Pair): boolean =>
-      pair === selected || (pair.kind !== undefined && (showsIncidental || !pair.incidental))
-    const chosen = view === 'all' ? pairs : withAncestors(pairs, isNeeded)
-    if (isEveryField) return listEveryField(chosen)
-    const compact = listCompactly(chosen, isNeeded)
-    return view === 'all' ? foldHeader(compact, isHeaderFolded, isNeeded) : compact
-  }, [view, pairs, selected, showsIncidental, isEveryField, isHeaderFolded])
+  const listWith = useCallback(
+    (extra?: Pair) => {
+      const isNeeded = (pair: Pair): boolean =>
+        pair === extra || (pair.kind !== undefined && (showsIncidental || !pair.incidental))
+      const chosen = view === 'all' ? pairs : withAncestors(pairs, isNeeded)
+      if (isEveryField) return listEveryField(chosen)
+      const compact = listCompactly(chosen, isNeeded)
+      return view === 'all' ? foldHeader(compact, isHeaderFolded, isNeeded) : compact
+    },
+    [view, pairs, showsIncidental, isEveryField, isHeaderFolded],
+  )
+  const listed = useMemo(() => listWith(selected), [listWith, selected])
+  // Without the selection, which each match moves.
+  const listedTests = useMemo(
+    () => (view === 'differences' ? SLOTS.map((own) => createListedTest(() => listWith().pairs, own)) : []),
+    [view, listWith],
+  )
   const frames = useVerdicts(
     useMemo(
       () =>
-        SLOTS.map((own): PaneFrame => {
+        SLOTS.map((own, index): PaneFrame => {
           const node = own === slot ? undefined : selected?.[own]
           const cause = departure?.side === own ? { start: departure.offset, end: departure.offset + 1 } : undefined
           const name = own.toUpperCase()
           const document = own === 'a' ? documentA : documentB
           const counterpart = node?.layout.path(node.row)
-          return { shown: { document, title: name, isSame, cause, counterpart }, name, heading: <Heading /> }
+          return {
+            shown: { document, title: name, isSame, isListed: listedTests[index], cause, counterpart },
+            name,
+            heading: <Heading />,
+          }
         }),
-      [documentA, documentB, slot, selected, departure, isSame],
+      [documentA, documentB, slot, selected, departure, isSame, listedTests],
     ),
   )
   const shown = { a: frames[0]!.shown, b: frames[1]!.shown }
@@ -161,6 +175,7 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
             )
           })}
         </p>
+        <FieldCounts differences={real} selected={selected} slot={slot} />
         <label title="Differences in sizes, lengths, checksums, correlation IDs and timestamps, unless their encoding differs">
           <input type="checkbox" checked={showsIncidental} onChange={() => showIncidental(!showsIncidental)} />
           <Phrase> Show {differences.length - real.length} incidental</Phrase>

@@ -1,6 +1,8 @@
 /** Which pairs the aligned tree lists, and how deep. By default it leaves out what the compact tree leaves out. */
 import type { ComparedNode, Pair } from '../../../codec/index.ts'
+import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { isOmitted, isUnwrapped } from '../../viewer/tree/compact-rules.ts'
+import type { Slot } from './comparison.ts'
 
 export interface ListedPairs {
   readonly pairs: readonly Pair[]
@@ -65,4 +67,15 @@ export function listCompactly(all: readonly Pair[], isNeeded: (pair: Pair) => bo
     levels.push(above.push(pair.depth))
   }
   return { pairs, levels }
+}
+
+/** Tests whether a row of one side is among the pairs. It goes by path, because a pair can have the repaired frame's row. */
+export function createListedTest(listPairs: () => readonly Pair[], slot: Slot): NonNullable<ShownBytes['isListed']> {
+  // Only Find asks, so an edit does not pay for the paths.
+  let paths: Set<string | undefined> | undefined
+  return (layout, row) => {
+    paths ??= new Set(listPairs().map(({ [slot]: node }) => node?.layout.path(node.row)))
+    // The root of decompressed content has the path of its batch.
+    return row > 0 && paths.has(layout.path(row))
+  }
 }

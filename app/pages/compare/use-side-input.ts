@@ -45,7 +45,7 @@ export function useSideInput(comparison: ComparisonModel, slot: Slot) {
     if (!found) return
     const other = comparison.store.getState()[otherSlot(slot)]?.store.getState()
     const spec = (other && borrowSpec(found, other)) ?? found.spec
-    comparison.enter(slot, { bytes: found.bytes, spec, formats: formatsOf(found) })
+    comparison.enter(slot, { bytes: found.bytes, spec, formats: formatsOf(found), topicNames: found.topics?.names })
   }
   const onRead = useEffectEvent((read: Draft, found: InputResult) => {
     const next = { draft: read, found, message: describeInput(found), chosen: 0 }

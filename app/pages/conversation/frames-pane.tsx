@@ -19,6 +19,7 @@ import { isGuessed } from '../../features/paste/chosen-spec.ts'
 import { isWholeFrame, openDocument, openSentExchange } from '../../features/share/open-exchange.ts'
 import { sendRequest } from '../../features/send/broker-client.ts'
 import { decodeView } from '../../features/share/link.ts'
+import { sourceWithNames } from '../../document/topic-names.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { Button } from '../../ui/button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
@@ -35,6 +36,7 @@ import { OmittedRecords, OtherCandidates } from './other-candidates.tsx'
 import { ShareFrames } from '../../features/share/share-frames.tsx'
 import { useView } from '../../ui/view-store.ts'
 import { usePageGrowth } from './use-page-growth.ts'
+import { useReportLines } from './use-report-lines.tsx'
 
 export interface ReportOptions {
   /** The index of the frame that is in view, or that commands act on in Both. */
@@ -67,6 +69,10 @@ interface FramesPaneProps extends Pick<
   readonly wrapInspector?: (inspector: ReactNode) => ReactNode
 }
 
+/** A capture has the errors of an exchange above its pane already. */
+const useListedReports = (frames: readonly JudgedFrame[], options: ReportOptions): readonly JudgedFrame[] =>
+  useReportLines(frames, { ...options, showsErrors: false, showsLabels: false }).reported
+
 export function FramesPane({
   frames,
   shown,
@@ -76,7 +82,7 @@ export function FramesPane({
   menuItems = [],
   wrapInspector,
   onJudged,
-  useReports = (judged) => judged,
+  useReports = useListedReports,
   Question,
   ...pane
 }: FramesPaneProps) {
@@ -137,7 +143,7 @@ async function send(request: ByteDocument, frame: FoundFrame): Promise<void> {
   if (!(await sendRequest(request, frame.holes.length + frame.leftOut.length > 0 ? frame.bytes : undefined))) return
   const attempt = brokerStore.getState().attempts.get(request)
   // Show the response, unless the user has left this frame. The pasted or captured response stays as it was.
-  if (attempt && document.getElementById(`head-${request.id}`)) openSentExchange(request.store.getState(), attempt)
+  if (attempt && document.getElementById(`head-${request.id}`)) openSentExchange(sourceWithNames(request), attempt)
 }
 
 function usePaneFrame(

@@ -11,7 +11,7 @@ import {
   utf8Encode,
 } from '../../../codec/index.ts'
 import { leafAt } from '../grid/leaves.ts'
-import { findRows, type RowQuery } from './find-rows.ts'
+import { findRows, findRowWithValue, matchRow, type RowQuery } from './find-rows.ts'
 
 export interface FrameQuery extends RowQuery {
   readonly form: SearchForm
@@ -26,9 +26,23 @@ type Accepts = (match: ByteMatch) => boolean
 
 /** Each match once, in no order. None is in the `masked` bytes. */
 export function findMatches(layout: Layout, query: FrameQuery, masked: readonly Range[] = []): Match[] {
+  const matches = findShown(layout, query, masked)
+  if (!query.isListed) return matches
+  // Bytes of a key that is not listed lead to the element which it names.
+  const moved = matches.map((match) => {
+    const own = match.row ?? leafAt(layout, match.start)
+    const row = findRowWithValue(layout, own, query)!
+    return row === own ? match : matchRow(layout, row, 'name')
+  })
+  return [...new Map(moved.map((match) => [match.row ?? match, match])).values()]
+}
+
+function findShown(layout: Layout, query: FrameQuery, masked: readonly Range[]): Match[] {
   const { text, form } = query
   const { bytes } = layout
-  const isVisible: Accepts = ({ start, end }) => !overlaps(masked, start, end)
+  const isListed = (start: number): boolean =>
+    !query.isListed || findRowWithValue(layout, leafAt(layout, start), query) !== undefined
+  const isVisible: Accepts = ({ start, end }) => !overlaps(masked, start, end) && isListed(start)
   const exact = findBytes(bytes, text, form, (match) => isVisible(match) && !isNumberByChance(layout, match))
   if (form === 'hex' || form === 'number' || text.trim() === '') return exact
 

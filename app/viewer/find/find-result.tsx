@@ -1,5 +1,6 @@
 /** What Find has found, and the buttons that step through it. */
 import { formatNumber, hexDigits, MAX_BYTE_MATCHES } from '../../../codec/index.ts'
+import { useShownBytes } from '../../document/shown-bytes.ts'
 import { IconButton } from '../../ui/button.tsx'
 import type { BarGrid } from './grid-bar.tsx'
 import { type Query, type Search, useSearch } from './use-search.ts'
@@ -11,11 +12,12 @@ interface FindResultProps extends BarGrid {
 
 export function FindResult({ query, onStep, ...grid }: FindResultProps) {
   const search = useSearch(query, grid)
+  const isLimited = useShownBytes().isListed !== undefined
   const isEmpty = search.matches?.length === 0
   const sentences =
     isEmpty && query.text.trim() === ''
       ? []
-      : [isEmpty ? describeMiss(query, grid) : describeMatches(search), search.skipped]
+      : [isEmpty ? describeMiss(query, grid, isLimited) : describeMatches(search), search.skipped]
   return (
     <>
       <span role="status">{query.text && sentences.filter(Boolean).join('. ')}</span>
@@ -25,8 +27,9 @@ export function FindResult({ query, onStep, ...grid }: FindResultProps) {
   )
 }
 
-function describeMiss({ text, form }: Query, { sideName }: BarGrid): string {
+function describeMiss({ text, form }: Query, { sideName }: BarGrid, isLimited: boolean): string {
   const miss = sideName === undefined ? 'Not found' : `Not found in ${sideName}`
+  if (isLimited) return `${miss} under Differences`
   const mayBeOffset = form === 'any' && /^\d{1,7}$/.test(text)
   return mayBeOffset ? `${miss}. For a position, use Go to offset` : miss
 }

@@ -1,12 +1,6 @@
 /** Finds rows by what the tree shows and their bytes do not spell: a name, a value, or what the value means. */
-import {
-  elementName,
-  findElementKey,
-  hexDecode,
-  labelValue,
-  type Layout,
-  MAX_BYTE_MATCHES,
-} from '../../../codec/index.ts'
+import { elementName, hexDecode, labelValue, type Layout, MAX_BYTE_MATCHES, nameElement } from '../../../codec/index.ts'
+import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { nextLeaf } from '../grid/leaves.ts'
 import { isUnwrapped, knownTagField, ownerRow } from '../tree/compact-rules.ts'
 import { describeValue } from '../tree/describe-row.ts'
@@ -14,7 +8,7 @@ import { baseName } from '../tree/row-labels.ts'
 import type { Match } from './find-matches.ts'
 import { groupRows } from './row-groups.ts'
 
-export interface RowQuery {
+export interface RowQuery extends Pick<ShownBytes, 'isListed'> {
   readonly text: string
   readonly isEveryField?: boolean
   readonly showsSecrets?: boolean
@@ -32,18 +26,33 @@ export function findRows(layout: Layout, query: RowQuery): Required<Match>[] {
   const found: Required<Match>[] = []
   for (const [row, as] of matches.sort(([a], [b]) => a - b)) {
     if (found.length === MAX_BYTE_MATCHES) break
-    // The body has no row in the compact tree, but its absent fields do.
-    if (!as.endsWith(ABSENT) && !isListed(layout, row, query)) continue
-    // Of an array or a struct, only the first field is marked.
-    const marked = layout.isLeaf(row) ? row : Math.max(nextLeaf(layout, row), row)
-    found.push({ row, as, start: layout.start(row), end: Math.min(layout.end(marked), layout.end(row)) })
+    const shown = as === 'value' ? findRowWithValue(layout, row, query) : row
+    if (shown === undefined) continue
+    // The body has no row in the compact tree, but its absent fields do. A list of differences has none of these.
+    const isShown = as.endsWith(ABSENT) ? !query.isListed : isListed(layout, shown, query)
+    if (isShown) found.push(matchRow(layout, shown, as))
   }
   return found
 }
 
-function isListed(layout: Layout, row: number, { isEveryField = false }: RowQuery): boolean {
+export function matchRow(layout: Layout, row: number, as: string): Required<Match> {
+  // Of an array or a struct, only the first field is marked.
+  const marked = layout.isLeaf(row) ? row : Math.max(nextLeaf(layout, row), row)
+  return { row, as, start: layout.start(row), end: Math.min(layout.end(marked), layout.end(row)) }
+}
+
+/** The listed row that shows a field's value: its own, or else that of the element which it names. */
+export function findRowWithValue(layout: Layout, row: number, query: RowQuery): number | undefined {
+  if (!query.isListed || (row >= 0 && query.isListed(layout, row))) return row
+  if (row <= 0) return undefined
+  const element = layout.parent(row)
+  return query.isListed(layout, element) && nameElement(layout, element)?.row === row ? element : undefined
+}
+
+function isListed(layout: Layout, row: number, query: RowQuery): boolean {
+  if (query.isListed) return query.isListed(layout, row)
   if (row === 0 && layout.origin) return false
-  return isEveryField || (!isUnwrapped(layout, row) && ownerRow(layout, row) === row)
+  return query.isEveryField === true || (!isUnwrapped(layout, row) && ownerRow(layout, row) === row)
 }
 
 class RowMatcher {
@@ -70,7 +79,7 @@ class RowMatcher {
     if (this.#isIn(baseName(layout, first, !query.isEveryField))) return rows.map((row) => [row, 'name'])
     if (this.#showsValue(first)) return rows.map((row) => [row, 'value'])
     if (this.#hasIndex) return rows.filter((row) => this.#isIn(elementName(layout, row))).map((row) => [row, 'name'])
-    if (this.#isWantedKey(first)) return this.#matchElements(rows)
+    if (this.#hasKeyNumber(first)) return this.#matchElements(rows)
     const tagged = layout.shape(first).struct?.tagged.filter(({ name }) => this.#isIn(name))
     if (!tagged?.length) return []
     return rows.flatMap((row): RowMatch[] => {
@@ -80,18 +89,18 @@ class RowMatcher {
   }
 
   /** Only a number is tested: a key that is a string is among the bytes, and would be found twice. */
-  #isWantedKey(row: number): boolean {
-    const { layout } = this
-    if (this.#keyNumber === undefined || !layout.shape(row).field?.type.kind.includes('int')) return false
-    const isEqual = Number(layout.value(row)) === Number(this.#keyNumber)
-    return isEqual && findElementKey(layout, layout.parent(row))?.row === row
+  #hasKeyNumber(row: number): boolean {
+    const { field, code } = this.layout.shape(row)
+    if (this.#keyNumber === undefined || !field || !code.includes('int')) return false
+    return Number(this.layout.value(row)) === Number(this.#keyNumber)
   }
 
-  #matchElements(keys: readonly number[]): RowMatch[] {
+  #matchElements(numbers: readonly number[]): RowMatch[] {
     const { layout, query } = this
-    return keys.flatMap((key): RowMatch[] => {
-      const element = layout.parent(key)
-      const name = findElementKey(layout, element, query.topicNames)?.text ?? ''
+    return numbers.flatMap((row): RowMatch[] => {
+      const element = layout.shape(row).role === 'element' ? row : layout.parent(row)
+      const key = nameElement(layout, element, query.topicNames)
+      const name = key?.row === row ? key.text : ''
       // `events-2` is also the start of `events-2-2`, but there it is the topic.
       return this.#isIn(name) && name.toLowerCase().endsWith(this.#wanted) ? [[element, 'name']] : []
     })

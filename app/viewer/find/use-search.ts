@@ -37,15 +37,15 @@ interface Visit {
 }
 
 export function useSearch(query: Query, grid: BarGrid): Search {
-  const { document, topicNames } = useShownBytes()
+  const { document, topicNames, isListed } = useShownBytes()
   const layout = useShownLayout()
   const spaces = useSpaces(document)
   const showsSecrets = useView((view) => view.secretsShown)
   const { text, form } = query
   const { isEveryField, editor } = grid
   const matches = useMemo(
-    () => spaces && findInSpaces(spaces, { text, form, showsSecrets, isEveryField, topicNames }, layout),
-    [spaces, layout, text, form, showsSecrets, isEveryField, topicNames],
+    () => spaces && findInSpaces(spaces, { text, form, showsSecrets, isEveryField, topicNames, isListed }, layout),
+    [spaces, layout, text, form, showsSecrets, isEveryField, topicNames, isListed],
   )
 
   const [origin] = useState(() => findSelectedPosition(document))

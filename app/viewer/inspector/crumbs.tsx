@@ -1,6 +1,6 @@
 /** Where a row is: its path in the names of the tree, its size and its offset. */
 import { Fragment, useEffect, useRef } from 'react'
-import { findElementKey, hexDigits, namePlace, plural, visibleText, type Layout } from '../../../codec/index.ts'
+import { hexDigits, nameElement, namePlace, plural, type Layout } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { Phrase } from '../../ui/phrase.tsx'
@@ -30,7 +30,7 @@ function crumbsOf(layout: Layout, bytes: ShownBytes, row: number): Crumb[] {
 /** A row's name in the breadcrumbs. An element has only its key or index, because the crumb before it names the array. */
 function crumbName(layout: Layout, row: number, { topicNames }: ShownBytes): string {
   if (layout.shape(row).role !== 'element') return layout.name(row)
-  return visibleText(findElementKey(layout, row, topicNames)?.text ?? `[${String(layout.indexOf(row))}]`)
+  return nameElement(layout, row, topicNames)?.text ?? `[${String(layout.indexOf(row))}]`
 }
 
 /** The path from the frame down to the node, with a button for each ancestor. */

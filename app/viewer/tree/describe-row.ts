@@ -2,6 +2,7 @@
 import {
   getApi,
   meaningOf,
+  nameElement,
   valueMeaningOf,
   visibleText,
   type Layout,
@@ -23,12 +24,25 @@ export interface RowTexts {
   readonly fixed: string | null
 }
 
+/** The known name of the topic whose id a row has. */
+export function nameTopic(layout: Layout, row: number, topicNames = layout.subject.topicNames): string | undefined {
+  const topic = layout.shape(row).code === 'uuid' ? topicNames?.get(layout.value(row) as string) : undefined
+  return topic && visibleText(topic)
+}
+
+/** `orders-17` for a number in a list of partitions, if the topic's name is known. */
+export function nameListedPartition(layout: Layout, row: number, topicNames?: TopicNames): string | undefined {
+  const name =
+    layout.shape(row).role === 'element' && layout.isLeaf(row) ? nameElement(layout, row, topicNames) : undefined
+  return name?.isAbbreviated ? undefined : name?.text
+}
+
 /** What stands beside a value: the name of its API or topic, the format inside it, or its meaning. */
 export function describeValue(layout: Layout, row: number, topicNames: TopicNames): string {
   const shape = layout.shape(row)
   if (holdsApiKey(shape) || shape.label === 'request_api_key') return getApi(Number(layout.value(row)))?.name ?? ''
-  const topic = shape.code === 'uuid' ? topicNames?.get(layout.value(row) as string) : undefined
-  if (topic !== undefined) return visibleText(topic)
+  const topic = nameTopic(layout, row, topicNames)
+  if (topic !== undefined) return topic
   const isObvious = valueMeaningOf(layout, row)?.quiet === true && !shape.name.endsWith('ErrorCode')
   const needsNone = shape.region === 'header' || isObvious || shape.notation !== undefined
   return shape.carries ?? (needsNone ? undefined : meaningOf(layout, row)) ?? ''
@@ -46,7 +60,7 @@ export function describeEntry(
   const shape = flat.shape(entry)
   if (flat.absent(entry)) return { meaning: '', about: describeAbsent(flat, entry, descriptions) ?? '', fixed: null }
   return {
-    meaning: describeValue(layout, row, topicNames),
+    meaning: nameListedPartition(layout, row, topicNames) ?? describeValue(layout, row, topicNames),
     about: headerReasonAt(layout, row)?.brief ?? described(flat, entry, descriptions) ?? '',
     fixed: whyFixed(shape, flat.path(entry)),
   }

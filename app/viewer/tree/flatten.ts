@@ -28,6 +28,8 @@ export interface FlattenOptions {
   readonly contents?: DecompressedLayouts
   /** The width in pixels that a table at the top level may have; 0 for no tables. */
   readonly tableWidth?: number
+  /** The layout whose values decide the widths of columns; by default the listed one. */
+  readonly measured?: Layout
   /** Paths that are always listed, also below a folded row. */
   readonly pinned?: readonly string[]
   /** A path that is listed although the compact tree would leave it out. */
@@ -58,6 +60,7 @@ class Lister {
   readonly #contents: DecompressedLayouts
   readonly #isCompact: boolean
   readonly #tableWidth: number
+  readonly #measured: Layout | undefined
   readonly #isChosen: (layout: Layout, row: number) => boolean | undefined
   readonly #tables = new Map<number, TablePlan>()
   #slots = new Int32Array(256 * ENTRY_STRIDE)
@@ -70,6 +73,7 @@ class Lister {
     const { isCompact = false, expansion = UNTOUCHED, contents = new Map<number, Layout>() } = options
     this.#isCompact = isCompact
     this.#contents = contents
+    this.#measured = options.measured
     this.#tableWidth = isCompact ? (options.tableWidth ?? 0) : 0
     this.#isChosen = openTest(expansion)
     for (const [host, one] of [[-1, layout] as const, ...contents])
@@ -213,7 +217,9 @@ class Lister {
 
   #planTable(layout: Layout, row: number, entry: number): TablePlan | undefined {
     const table =
-      this.#tableWidth > 0 ? planTable(layout, row, this.#tableWidth - this.#level(entry) * INDENT_PX) : undefined
+      this.#tableWidth > 0
+        ? planTable(layout, row, this.#tableWidth - this.#level(entry) * INDENT_PX, this.#measured)
+        : undefined
     if (table) this.#tables.set(entry, table)
     return table
   }

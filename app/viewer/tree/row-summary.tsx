@@ -1,7 +1,17 @@
 /** What a folded row shows of the rows below it. */
 import type { MouseEvent, ReactElement } from 'react'
-import { compressionsFor, hasRightCrc, labelValue, meaningOf, type Layout } from '../../../codec/index.ts'
-import { useView } from '../../ui/view-store.ts'
+import {
+  compressionsFor,
+  formatNumber,
+  hasRightCrc,
+  labelValue,
+  listUnderReplicated,
+  meaningOf,
+  nameElement,
+  UNDER_REPLICATED,
+  type Layout,
+  type TopicNames,
+} from '../../../codec/index.ts'
 import { Choice } from '../editors/choice.tsx'
 import { ignoreSecondClick } from '../editors/type-to-edit.ts'
 import { holdsScalars, isArray, isHeaderCount, isOmitted, isUnwrapped, knownTagField } from './compact-rules.ts'
@@ -26,6 +36,7 @@ interface Piece {
 interface SummaryPart {
   readonly name?: string
   readonly value?: readonly Piece[]
+  readonly className?: 'row-element' | 'is-unusual'
 }
 
 const separate = (pieces: readonly Piece[], text: string): Piece[] =>
@@ -52,7 +63,7 @@ export const summaryText = (parts: readonly SummaryPart[]): string =>
   parts.map(({ name = '', value = [] }) => `${name} ${joinPieces(value)}`.trim()).join(' · ')
 
 /** The parts of a folded row's summary. An array of structs has none: its row has their number. */
-export function summarize(flat: FlatTree, entry: number, showSecrets: boolean): SummaryPart[] {
+export function summarize(flat: FlatTree, entry: number, showSecrets: boolean, topicNames?: TopicNames): SummaryPart[] {
   const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
   const shape = layout.shape(row)
   const piecesOf = (at: number): Piece[] =>
@@ -78,8 +89,29 @@ export function summarize(flat: FlatTree, entry: number, showSecrets: boolean): 
     const headers = layout.children(layout.parent(row)).filter((at) => layout.shape(at).role === 'recordHeader')
     return headers.slice(0, MAX_PARTS).map(pair)
   }
-  const fields = layout.children(row).filter((child) => !isOmitted(layout, child, shape))
-  return named(fields.slice(0, MAX_PARTS).map((at) => (isUnwrapped(layout, at) ? knownTagField(layout, at) : at)))
+  const fields = layout
+    .children(row)
+    .filter((child) => !isOmitted(layout, child, shape))
+    .slice(0, MAX_PARTS)
+    .map((at) => (isUnwrapped(layout, at) ? knownTagField(layout, at) : at))
+  if (shape.role !== 'element') return named(fields)
+  const key = nameElement(layout, row, topicNames)
+  const marks = markUnderReplicated(layout, row)
+  if (!key) return [...marks, ...named(fields)]
+  const others = fields.filter((at) => at !== key.row)
+  if (key.isAbbreviated) return [...named([key.row]), ...marks, ...named(others)]
+  // The name stands for its field, unless that is an id.
+  const name: SummaryPart = { value: [key], className: 'row-element' }
+  return [name, ...marks, ...named(layout.shape(key.row).code === 'uuid' ? fields : others)]
+}
+
+/** A partition says that it is under-replicated, and a topic how many of its partitions are. */
+function markUnderReplicated(layout: Layout, element: number): SummaryPart[] {
+  const rows = listUnderReplicated(layout, element)
+  if (rows.length === 0) return []
+  const isPartition = layout.parent(rows[0]!) === element
+  const name = isPartition ? UNDER_REPLICATED : `${formatNumber(rows.length)} ${UNDER_REPLICATED}`
+  return [{ name, className: 'is-unusual' }]
 }
 
 const errorName = (layout: Layout, row: number): string =>
@@ -117,8 +149,11 @@ interface RowSummaryProps {
 }
 
 /** The one-line summary of a folded row. A click on a value edits it. A batch begins with its compression. */
-export function RowSummary({ flat, entry }: RowSummaryProps): ReactElement {
-  const showSecrets = useView((view) => view.secretsShown)
+export function RowSummary({
+  flat,
+  entry,
+  parts,
+}: RowSummaryProps & { readonly parts: readonly SummaryPart[] }): ReactElement {
   const commands = useTreeCommands()
   const edit = (event: MouseEvent, row: number): void => {
     event.stopPropagation()
@@ -141,8 +176,8 @@ export function RowSummary({ flat, entry }: RowSummaryProps): ReactElement {
     <>
       {flat.shape(entry).role === 'batch' && <Compression flat={flat} entry={entry} />}
       <span className={flat.shape(entry).role === 'batch' ? 'row-summary is-plain' : 'row-summary'} translate="no">
-        {summarize(flat, entry, showSecrets).map(({ name, value }, i) => (
-          <span key={i}>
+        {parts.map(({ name, value, className }, i) => (
+          <span key={i} className={className}>
             {name} {value !== undefined && <code>{value.map(renderPiece)}</code>}
           </span>
         ))}

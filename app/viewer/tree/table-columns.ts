@@ -1,6 +1,10 @@
-/** Which arrays are tables, and how wide their columns are. Widths follow the schema, so that typing moves nothing. */
-import { labelType, type Layout, type ResolvedField, type ResolvedStruct } from '../../../codec/index.ts'
+/**
+ * Which arrays are tables, and how wide their columns are. Widths follow the schema and the frame as it arrived, so that
+ * typing moves nothing.
+ */
+import { labelType, sumOf, type Layout, type ResolvedField, type ResolvedStruct } from '../../../codec/index.ts'
 import { knownTagField } from './compact-rules.ts'
+import { measureFields } from './measure-fields.ts'
 
 export interface TablePlan {
   /** The plain fields, then the tagged ones. */
@@ -28,8 +32,10 @@ const VALUE_WIDTHS: Readonly<Partial<Record<ResolvedField['type']['kind'], numbe
   string: 16,
   array: 9,
 }
-/** Room for the name of an error beside its code. */
+/** Room for the start of an error's name beside its code. */
 const ERROR_WIDTH = 10
+/** An error can still be typed, so its column claims spare room as if it were this wide. */
+const WHOLE_ERROR_PX = 200
 
 const isScalar = ({ kind }: ResolvedField['type']): boolean => kind !== 'array' && kind in VALUE_WIDTHS
 const fitsCell = ({ type }: ResolvedField): boolean => isScalar(type.kind === 'array' ? type.element : type)
@@ -44,7 +50,7 @@ export function fieldType({ type, compact, nullable }: ResolvedField): string {
 export const nameParts = (name: string): string[] => name.split(/(?<=[a-z0-9_])(?=[A-Z])|(?<=_)(?=[a-z])/)
 
 /** The table of an array of two or more flat structs, if it has several columns and fits into `width` pixels. */
-export function planTable(layout: Layout, row: number, width: number): TablePlan | undefined {
+export function planTable(layout: Layout, row: number, width: number, measured = layout): TablePlan | undefined {
   const { element } = layout.shape(row)
   if (element?.kind !== 'struct') return undefined
   const count = Number(layout.value(row))
@@ -61,15 +67,30 @@ export function planTable(layout: Layout, row: number, width: number): TablePlan
     widthsWith(({ name }) => name.length),
     widthsWith(({ name }) => Math.max(Math.ceil(name.length / 2), ...nameParts(name).map(({ length }) => length))),
   ]
-  const widths = choices.find((choice) => choice.reduce((sum, one) => sum + one, index) <= width)
-  if (!widths) return undefined
-  const tracks = widths.map((minWidth, i) => `minmax(${minWidth}px, ${minWidth * (isWordy(columns[i]!) ? 2 : 1)}fr)`)
-  return { columns, template: `${index}px ${tracks.join(' ')}`, showsTypes: widths === choices[0] }
+  const wanted = columns.map(({ schema }) => pixels(measureFields(measured).get(schema) ?? 0))
+  const fitting = choices.map((widths) => fitColumns(widths, wanted, width - index)).filter(({ share }) => share >= 0)
+  // Values get room before headings do.
+  const chosen = fitting.find(({ share }) => share === 1) ?? fitting.at(-1)
+  if (!chosen) return undefined
+  const tracks = chosen.widened.map((min, i) => `minmax(${min}px, ${weighColumn(columns[i]!, min)}fr)`)
+  return { columns, template: `${index}px ${tracks.join(' ')}`, showsTypes: chosen.widths === choices[0] }
+}
+
+/** Widens columns toward `wanted`. `share` is how far they get: 1 for all the way, negative if they do not fit at all. */
+function fitColumns(widths: readonly number[], wanted: readonly number[], room: number) {
+  const lacking = widths.map((own, i) => Math.max(wanted[i]! - own, 0))
+  const [spare, needed] = [room - sumOf(widths, Number), sumOf(lacking, Number)]
+  const share = spare >= needed ? 1 : spare / needed
+  return { widths, share, widened: widths.map((own, i) => own + Math.floor(lacking[i]! * share)) }
 }
 
 const isErrorCode = ({ name }: ResolvedField): boolean => name.endsWith('ErrorCode')
-/** These columns get more of the spare room. */
-const isWordy = (field: ResolvedField): boolean => ['string', 'array'].includes(field.type.kind) || isErrorCode(field)
+
+/** A column's claim on the spare room. */
+function weighColumn(field: ResolvedField, minWidth: number): number {
+  if (isErrorCode(field)) return 2 * WHOLE_ERROR_PX
+  return ['string', 'array'].includes(field.type.kind) ? 2 * minWidth : minWidth
+}
 
 function valueWidth(field: ResolvedField): number {
   // Tagged fields are mostly absent, and error messages null.

@@ -1,6 +1,6 @@
 /** An element of an array as a line of a table. Its cells are items of the tree, with the editors and keys of rows. */
 import { memo, type ReactElement } from 'react'
-import { hexDigits, isBroken } from '../../../codec/index.ts'
+import { hexDigits, isBroken, nameElement } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { ignoreSecondClick } from '../editors/type-to-edit.ts'
@@ -59,6 +59,7 @@ export const TableLine = memo(function TableLine(props: LineProps) {
             })}
             translate="no"
             aria-selected={selected === entry}
+            title={isHovered ? nameElement(layout, flat.row(entry), marks.topicNames)?.text : undefined}
           >
             {name}
             {/* A tree allows a button only inside an item. It is shown at the end of the line. */}

@@ -40,6 +40,18 @@ export interface Listing {
 /** Pixels of a line that a table cannot use: spine, offset, the menu's button and a scrollbar. */
 const TABLE_MARGIN = 90
 
+/** The shown layout without the edits, undos and redos since it arrived. */
+function useArrivedLayout(): Layout {
+  const layout = useShownLayout()
+  const { document } = useShownBytes()
+  const isEdited = useDocument(document, ({ lastEdit, changed }) => lastEdit !== null || changed.length > 0)
+  const [arrived, setArrived] = useState(layout)
+  const isSameMessage = layout.subject.schema === arrived.subject.schema
+  const current = isEdited && isSameMessage ? arrived : layout
+  if (current !== arrived) setArrived(current)
+  return current
+}
+
 export function useListing(isCompact: boolean, element: RefObject<HTMLElement | null>): Listing {
   const { document, fault, mistakes, ruleMarks, unfoldsHeader } = useShownBytes()
   const layout = useShownLayout()
@@ -47,6 +59,7 @@ export function useListing(isCompact: boolean, element: RefObject<HTMLElement | 
   const selection = useSelection(({ selected }) => (selected?.document === document.id ? selected : null))
   const width = useWidth(element)
   const tableWidth = useView((view) => view.showsTables) ? width - TABLE_MARGIN : 0
+  const measured = useArrivedLayout()
   const [expansion, setExpansion] = useState(UNTOUCHED)
   const [pointed, point] = useState<string | null>(null)
   const isPointed = pointed !== null && selection?.from === 'tree'
@@ -75,8 +88,9 @@ export function useListing(isCompact: boolean, element: RefObject<HTMLElement | 
     [layout, contents, wanted],
   )
   const flat = useMemo(
-    () => flattenLayout(layout, { isCompact, expansion, contents, tableWidth, pinned: wrong, wanted: wantedRow }),
-    [layout, isCompact, expansion, contents, tableWidth, wrong, wantedRow],
+    () =>
+      flattenLayout(layout, { isCompact, expansion, contents, tableWidth, measured, pinned: wrong, wanted: wantedRow }),
+    [layout, isCompact, expansion, contents, tableWidth, measured, wrong, wantedRow],
   )
 
   const unfoldHeader = useEffectEvent(() => {

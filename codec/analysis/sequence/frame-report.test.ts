@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import {
   decodeFrame,
-  describeErrors,
+  describeReport,
   encodeFrame,
   errorExample,
   exampleFrame,
@@ -18,7 +18,8 @@ import {
 import { largeFetch } from '../../testdata/large-frames.ts'
 
 const textOf = (parts: readonly LabelPart[]): string => parts.map(({ text }) => text).join('')
-const errorsOf = (layout: Layout): LabelPart[] => describeErrors(layout, outlineFrame(layout).errors)
+const errorsOf = (layout: Layout): LabelPart[] =>
+  describeReport({ layout, errors: outlineFrame(layout).errors, underReplicated: [] })
 
 function example(name: string, side: Side, version: number): Layout {
   const api = getApi(name)!

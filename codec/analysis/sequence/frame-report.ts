@@ -1,4 +1,4 @@
-/** What one frame says, without a conversation around it: the errors that it reports, or else the label of its arrow. */
+/** What one frame says, without a conversation around it: its errors and under-replicated partitions, or else the label of its arrow. */
 import { formatNumber } from '../../bytes/quantities.ts'
 import { apiName } from '../../catalog/api-keys.ts'
 import { findElementKey, findTopicRow, nameTopicId } from '../../edit/find-element-key.ts'
@@ -7,6 +7,7 @@ import { PARTITION_FIELDS } from '../../schema/identifying-fields.ts'
 import { classifyField } from '../facts/fact-fields.ts'
 import { errorName } from '../facts/frame-facts.ts'
 import type { ReportedError } from '../facts/frame-outline.ts'
+import { UNDER_REPLICATED } from '../facts/under-replicated.ts'
 import { picksOf } from './api-fields.ts'
 import type { LabelPart } from './diagram.ts'
 import { join, name, nameAt, type PickContext, shorten, text } from './picks.ts'
@@ -35,22 +36,52 @@ function nameSubject(layout: Layout, code: number): LabelPart | undefined {
   return hasId ? nameAt(context, id) : undefined
 }
 
+const countRest = (count: number): LabelPart[] => (count > 0 ? [text(`, and ${formatNumber(count)} more`)] : [])
+
 /** `NOT_LEADER_OR_FOLLOWER for orders-0, and 2 more`. */
-export function describeErrors(layout: Layout, errors: readonly ReportedError[]): LabelPart[] {
+function describeErrors({ layout, errors, underReplicated }: FrameReport): LabelPart[] {
   const [first] = errors
   if (!first) return []
-  const subject = nameSubject(layout, first.row)
+  // The line has no room for both a subject and the count that follows.
+  const subject = underReplicated.length === 0 && nameSubject(layout, first.row)
   return [
     { kind: first.isRoutine ? 'routine' : 'error', text: errorName(first.code), path: layout.path(first.row) },
     ...(subject ? [text(' for '), subject] : []),
-    ...(errors.length > 1 ? [text(`, and ${formatNumber(errors.length - 1)} more`)] : []),
+    ...countRest(errors.length - 1),
   ]
 }
 
+const MAX_NAMED_PARTITIONS = 5
+
+/** `2 under-replicated partitions: orders-0, orders-3`. Each part leads to an ISR, the count to the first. */
+function describeUnderReplicated({ layout, underReplicated: rows }: FrameReport): LabelPart[] {
+  if (rows.length === 0) return []
+  const named = rows
+    .slice(0, MAX_NAMED_PARTITIONS)
+    .map((row) => [{ ...nameSubject(layout, row)!, path: layout.path(row) }])
+  return [
+    { kind: 'routine', text: `${formatNumber(rows.length)} ${UNDER_REPLICATED}`, path: layout.path(rows[0]!) },
+    text(rows.length === 1 ? ' partition: ' : ' partitions: '),
+    ...join(named, ', '),
+    ...countRest(rows.length - named.length),
+  ]
+}
+
+/** What is unusual in a well-formed response. */
+export interface FrameReport {
+  readonly layout: Layout
+  readonly errors: readonly ReportedError[]
+  /** The rows of `listUnderReplicated`. */
+  readonly underReplicated: readonly number[]
+}
+
+export const describeReport = (report: FrameReport): LabelPart[] =>
+  join([describeErrors(report), describeUnderReplicated(report)], '; ')
+
 /** The same as a sentence. */
-export const reportErrors = (layout: Layout, errors: readonly ReportedError[], reporter = 'It'): LabelPart[] => [
+export const stateReport = (report: FrameReport, reporter = 'It'): LabelPart[] => [
   text(`${reporter} reports `),
-  ...describeErrors(layout, errors),
+  ...describeReport(report),
   text('.'),
 ]
 

@@ -1,6 +1,7 @@
 /**
  * Explains values: the offset for a delta, the date of a timestamp, the bits of attributes, whether a CRC is correct.
  */
+import { isUnderReplicated, UNDER_REPLICATED } from '../../analysis/facts/under-replicated.ts'
 import { crc32 } from '../../bytes/crc32.ts'
 import { crc32c } from '../../bytes/crc32c.ts'
 import { hexDigits } from '../../bytes/hex.ts'
@@ -51,6 +52,7 @@ export function meaningOfValue(layout: Layout, row: number, value: Value): strin
   if (meaning ?? names) return meaning?.(value) ?? names?.[Number(value)]
   if (label === 'request_api_key') return getApi(Number(value))?.name
   if (role === 'opaque') return describeCompression(layout, row)
+  if (isUnderReplicated(layout, row)) return UNDER_REPLICATED
   switch (words) {
     case 'batch.attributes':
     case 'message.attributes':

@@ -1,11 +1,24 @@
 /** Names the elements of arrays by their keys, so that a row deep in a frame can say whose it is. */
 import { visibleText } from '../../bytes/visible-text.ts'
-import { findElementKey, type TopicNames } from '../../edit/find-element-key.ts'
+import { type ElementKey, findElementKey, type TopicNames } from '../../edit/find-element-key.ts'
 import type { Layout } from '../../layout/layout.ts'
-import { elementName } from './labels.ts'
+import { elementName, labelValue } from './labels.ts'
 
-const isStructElement = (layout: Layout, row: number): boolean =>
-  layout.shape(row).role === 'element' && layout.shape(row).code === 'struct'
+/** What every view calls an element, escaped for display: `orders`, `orders-2`, `broker 1`. A record has its key. */
+export function nameElement(layout: Layout, element: number, names?: TopicNames): ElementKey | undefined {
+  if (layout.shape(element).role === 'record') {
+    const row = layout.children(element).find((child) => layout.shape(child).name === 'key' && layout.content(child))
+    return row === undefined ? undefined : { row, text: labelValue(layout, row).text, isAbbreviated: false }
+  }
+  const key = findElementKey(layout, element, names)
+  return key && { ...key, text: visibleText(key.text) }
+}
+
+/** A struct in an array, or a number in a list of partitions. */
+function isOwner(layout: Layout, row: number): boolean {
+  const { role, code } = layout.shape(row)
+  return role === 'element' && (code === 'struct' || findElementKey(layout, row) !== undefined)
+}
 
 /**
  * The elements that a row is in, or is, from the outside in: `['billing', 'orders-2']`. One without a key has its index.
@@ -13,11 +26,11 @@ const isStructElement = (layout: Layout, row: number): boolean =>
  */
 export function nameOwners(layout: Layout, row: number, names?: TopicNames): string[] {
   const { origin } = layout
-  const elements = layout.lineage(row).filter((at) => isStructElement(layout, at))
-  const keys = elements.map((element) => findElementKey(layout, element, names))
+  const elements = layout.lineage(row).filter((at) => isOwner(layout, at))
+  const keys = elements.map((element) => nameElement(layout, element, names))
   const own = elements.flatMap((element, i) => {
     const isNamedByPartition = keys[i + 1]?.topicOwner === element
-    return isNamedByPartition ? [] : visibleText(keys[i]?.text ?? elementName(layout, element))
+    return isNamedByPartition ? [] : (keys[i]?.text ?? visibleText(elementName(layout, element)))
   })
   return origin ? [...nameOwners(origin.layout, origin.row, names), ...own] : own
 }
@@ -32,7 +45,7 @@ export function namePlace(layout: Layout, row: number, names?: TopicNames): stri
   const parent = layout.parent(layout.shape(row).role === 'element' ? layout.parent(row) : row)
   if (parent <= 0 && origin) return [...namePlace(layout, 0, names), name]
   const owners = nameOwners(layout, row, names)
-  if (isStructElement(layout, row)) return owners.at(-1) === name ? owners : [...owners, name]
-  const isParentImplied = parent <= 0 || layout.shape(parent).name === 'body' || isStructElement(layout, parent)
+  if (isOwner(layout, row)) return owners.at(-1) === name ? owners : [...owners, name]
+  const isParentImplied = parent <= 0 || layout.shape(parent).name === 'body' || isOwner(layout, parent)
   return isParentImplied ? [...owners, name] : [...owners, elementName(layout, parent), name]
 }

@@ -28,7 +28,8 @@ export function valueText(layout: Layout, row: number): string {
     case 'array':
     case 'compactArray':
       // Undefined if the count could not be read.
-      return value === null ? 'null' : value === undefined ? '' : elementCount(Number(value))
+      if (value === undefined) return ''
+      return value === null ? 'null' : withMeaning(layout, row, value, elementCount(Number(value)))
     case 'records':
     case 'compactRecords':
       return value instanceof Uint8Array ? byteCount(value.length) : 'null'

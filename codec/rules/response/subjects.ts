@@ -1,6 +1,11 @@
 /** What the elements of an array are about, such as topics or partitions. The schemas say it, by entity types and field names. */
 import { ZERO_UUID } from '../../bytes/uuid.ts'
-import { MEMBER_FIELDS, PARTITION_FIELDS, TOPIC_NAME_FIELDS } from '../../schema/identifying-fields.ts'
+import {
+  MEMBER_FIELDS,
+  PARTITION_FIELDS,
+  PARTITION_LIST_FIELDS,
+  TOPIC_NAME_FIELDS,
+} from '../../schema/identifying-fields.ts'
 import type { ResolvedField } from '../../schema/types.ts'
 import type { Field } from '../field.ts'
 import { show } from './breach.ts'
@@ -8,7 +13,7 @@ import { show } from './breach.ts'
 /** By the entity type or name of a field that identifies one. The first that an element has is its subject. */
 const SUBJECTS: readonly (readonly [noun: string, roles: readonly string[]])[] = [
   ['topic', ['topicName', 'TopicId']],
-  ['partition', [...PARTITION_FIELDS, 'Partitions', 'PartitionIndexes']],
+  ['partition', [...PARTITION_FIELDS, ...PARTITION_LIST_FIELDS]],
   ['group', ['groupId']],
   ['transaction', ['transactionalId']],
   ['producer', ['producerId']],

@@ -1,13 +1,12 @@
-/** The line that says what a pasted frame reports. Each value selects its field. It loads after the first paste. */
+/** The line that says what a frame reports. Each value selects its field. It loads on first use. */
 import { useMemo } from 'react'
 import {
-  describeErrors,
+  describeReport,
+  type FrameReport,
   labelFrame,
   type LabelPart,
-  type Layout,
-  type ReportedError,
-  reportErrors,
   specLabel,
+  stateReport,
 } from '../../../../codec/index.ts'
 import type { ByteDocument } from '../../../document/byte-document.ts'
 import { selectionStore } from '../../../document/selection.ts'
@@ -16,24 +15,24 @@ import { useAnnouncement } from './use-announcement.ts'
 
 export interface ReportLineProps {
   readonly document: ByteDocument
-  readonly layout: Layout
-  /** Without any, the line is the frame's label. */
-  readonly errors: readonly ReportedError[]
+  /** If it is empty, the line is the frame's label. */
+  readonly report: FrameReport
   readonly place: 'heading' | 'verdict'
   readonly lacksRecords: boolean
 }
 
 const joinParts = (parts: readonly LabelPart[]): string => parts.map(({ text }) => text).join('')
 
-export function ReportLine({ document, layout, errors, place, lacksRecords }: ReportLineProps) {
-  const hasErrors = errors.length > 0
-  const isSentence = hasErrors && place === 'verdict'
+export function ReportLine({ document, report, place, lacksRecords }: ReportLineProps) {
+  const unusual = useMemo(() => describeReport(report), [report])
+  const isUnusual = unusual.length > 0
+  const isSentence = isUnusual && place === 'verdict'
   const parts = useMemo(() => {
-    if (!hasErrors) return labelFrame(layout, lacksRecords)
-    return isSentence ? reportErrors(layout, errors) : describeErrors(layout, errors)
-  }, [layout, errors, hasErrors, isSentence, lacksRecords])
+    if (!isUnusual) return labelFrame(report.layout, lacksRecords)
+    return isSentence ? stateReport(report) : unusual
+  }, [report, unusual, isUnusual, isSentence, lacksRecords])
   const name = specLabel(document.store.getState().spec)
-  useAnnouncement(document, hasErrors ? joinParts(reportErrors(layout, errors, name)) : undefined)
+  useAnnouncement(document, isUnusual ? joinParts(stateReport(report, name)) : undefined)
   if (parts.length === 0) return null
   return (
     <span
@@ -42,23 +41,25 @@ export function ReportLine({ document, layout, errors, place, lacksRecords }: Re
       title={joinParts(parts)}
     >
       {parts.map((part, i) => (
-        <Part key={i} {...part} document={document} />
+        <Part key={i} {...part} document={document} report={report} />
       ))}
     </span>
   )
 }
 
 /**
- * Only an error is a tab stop: a label can have a dozen values, and the tree has them all. Those are inline text, so that
+ * Only what is unusual is a tab stop: a label can have a dozen values, and the tree has them all. Those are inline text, so that
  * the line's ellipsis can fall inside one.
  */
-function Part({ kind, text, path, document }: LabelPart & Pick<ReportLineProps, 'document'>) {
+function Part({ kind, text, path, document, report }: LabelPart & Pick<ReportLineProps, 'document' | 'report'>) {
   if (path === undefined) return <Phrase>{text}</Phrase>
   const word = text.trimEnd()
-  const select = (): void => selectionStore.getState().select(document.id, path, 'inspector')
+  const isButton = kind === 'error' || kind === 'routine'
+  const select = (): void =>
+    selectionStore.getState().select(document.id, isButton ? findNextPath(report, path) : path, 'inspector')
   return (
     <>
-      {kind === 'error' || kind === 'routine' ? (
+      {isButton ? (
         <button type="button" className={kind === 'error' ? 'is-failure' : undefined} translate="no" onClick={select}>
           {word}
         </button>
@@ -70,4 +71,11 @@ function Part({ kind, text, path, document }: LabelPart & Pick<ReportLineProps, 
       <Phrase>{text.slice(word.length)}</Phrase>
     </>
   )
+}
+
+/** The count of under-replicated partitions leads to the first, and from each of them to the next. */
+function findNextPath({ layout, underReplicated: rows }: FrameReport, path: string): string {
+  if (layout.row(path) !== rows[0]) return path
+  const current = rows.indexOf(layout.row(selectionStore.getState().selected?.path ?? ''))
+  return layout.path(rows[(current + 1) % rows.length]!)
 }

@@ -1,0 +1,58 @@
+/** What is unusual in a large frame stands out, and its topics keep their names on other pages. */
+import { expect, type Locator, type Page } from '@playwright/test'
+import { encodeFrame, hexEncode, ordersMetadata } from '#sources'
+import { box, pressPaste, verdict } from '../support/paste.ts'
+import { test } from '../support/shared-tab.ts'
+
+async function paste(page: Page, ...frames: Uint8Array[]) {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await page.goto('decode/')
+  await expect(box(page)).toBeFocused()
+  await pressPaste(page, frames.map((bytes) => hexEncode(bytes)).join('\n'))
+}
+
+const field = (page: Page, path: string) => page.locator(`.tree:visible [data-path="body.Topics[0].${path}"]`)
+const isCut = (text: Locator) => text.evaluate(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth)
+
+test('under-replicated partitions are counted after the errors, and a table has both in full', async ({ page }) => {
+  const [offline, short] = [{ errorCode: 5, leaderId: -1 }, { isrNodes: [1, 2] }]
+  await paste(page, ordersMetadata([offline, short, offline, short]))
+  await expect(verdict(page)).toContainText('Well-formed')
+  await expect(page.locator('.frame-report')).toContainText('LEADER_NOT_AVAILABLE, and 1 more; 2 under-replicated')
+  for (const partition of [1, 3, 1]) {
+    await page.getByRole('button', { name: '2 under-replicated' }).click()
+    await expect(page.locator('.inspector .crumbs')).toHaveText(`orders-${partition} / IsrNodes`)
+  }
+  for (const path of ['Partitions[2].ErrorCode', 'Partitions[3].IsrNodes'])
+    expect(await isCut(field(page, path).locator('.row-meaning'))).toBe(false)
+
+  const cell = field(page, 'Partitions[1].IsrNodes')
+  await cell.getByRole('textbox').focus()
+  const before = await cell.boundingBox()
+  await cell.getByRole('textbox').fill('1, 2, 3, 1000004, 1000005, 1000006')
+  await expect(page.locator('.frame-report')).toContainText('1 under-replicated')
+  expect(await cell.boundingBox()).toEqual(before)
+})
+
+test('topic names follow a frame into the editor and Compare, and survive a reload', async ({ page }) => {
+  const body = { topics: [{ topicId: 'oKOmqayvsrW4u77BxMfKzQ', partitions: [{ partition: 8 }] }] }
+  const header = { correlationId: 8, clientId: 'c' }
+  await paste(page, encodeFrame({ side: 'request', apiKey: 1, version: 13, header, body }), ordersMetadata([{}]))
+  await expect(field(page, 'TopicId')).toContainText('orders')
+  await page.getByRole('button', { name: 'Open in editor' }).click()
+  await expect(page).toHaveURL(/api\/Fetch\/.*#/)
+  await page.reload()
+  await expect(field(page, 'TopicId')).toContainText('orders')
+
+  await field(page, 'TopicId').locator('.row-value').click()
+  const { height } = (await field(page, 'TopicId').boundingBox())!
+  await page.keyboard.insertText('6rNlDFV4Ek12d_LIgoOGjg')
+  await expect(field(page, 'TopicId')).not.toContainText('orders')
+  expect((await field(page, 'TopicId').boundingBox())!.height).toBe(height)
+
+  await page.getByRole('button', { name: 'More actions' }).click()
+  for (const name of ['Compare with', 'The unedited original']) await page.getByRole('menuitem', { name }).click()
+  await expect(page).toHaveURL(/compare\/.*#/)
+  await page.reload()
+  await expect(page.locator('.aligned-name')).toHaveText(['orders', '6rNlDF…', 'orders'])
+})
