@@ -8,13 +8,15 @@ export function locateInPartition(name: string, { isFile, realPath, env }: Io): 
   if (name === '-' || !realPath || isFile?.(name) !== true) return undefined
   try {
     const real = realPath(name)
+    const links = resolve(name) === real ? [] : [resolve(name), join(realPath(dirname(name)), basename(name))]
     // Only the shell knows the link through which it has entered the working directory.
-    const paths = [resolve(env.PWD ?? '', name), resolve(name), join(realPath(dirname(name)), basename(name)), real]
+    const paths = [resolve(env.PWD ?? '', name), ...links, real]
     // A renamed copy is often in a folder such as ticket-4711.
     const isOfBroker = (path: string): boolean =>
       storedKind(decompressedName(path)) !== undefined || isFile(join(dirname(path), 'partition.metadata'))
     return paths.find(
-      (path) => isInPartitionFolder(path) && isOfBroker(path) && isFile(path) && realPath(path) === real,
+      (path) =>
+        isInPartitionFolder(path) && isOfBroker(path) && isFile(path) && (path === real || realPath(path) === real),
     )
   } catch {
     // An open file that was deleted, such as a here-document, has no path.

@@ -10,6 +10,7 @@ import { ProgressLine } from '../process/progress.ts'
 export async function inspectInputs(args: Arguments, io: Io): Promise<Inspection> {
   const list = new FrameList()
   const inspection = new Inspection(list, undefined, NODE_DECOMPRESSORS)
+  inspection.model.reader.readsContents = false
   await loadCodecs()
   await readInputs(await resolveInputs(inputOptions(args), io), list, io, {
     sink: inspection.add,

@@ -10,6 +10,7 @@ import {
   fstatSync,
   openSync,
   read,
+  readSync,
   realpathSync,
   statSync,
 } from 'node:fs'
@@ -84,6 +85,8 @@ export interface OutputFile {
 }
 
 const CHUNK_BYTES = 1 << 20
+/** A file can have more bytes than its size said, for example because it grows. */
+const MIN_CHUNK_BYTES = 1 << 12
 
 /** How long a stopped command waits for its output to be read. */
 const READER_TIMEOUT_MS = 2000
@@ -193,9 +196,12 @@ function askForPaste(): Promise<string> {
 /** Fresh buffers would pile up between garbage collections. A FileHandle would warn if its reader stops early. */
 async function* readIntoOneBuffer(name: string): AsyncGenerator<Uint8Array> {
   const file = openSync(name, 'r')
-  const buffer = new Uint8Array(CHUNK_BYTES)
-  const next = async (): Promise<number> => (await promisify(read)(file, buffer, 0, CHUNK_BYTES, null)).bytesRead
   try {
+    const size = Math.min(CHUNK_BYTES, Math.max(MIN_CHUNK_BYTES, fstatSync(file).size))
+    const buffer = new Uint8Array(size)
+    // A broker has thousands of tiny files. Handing one to another thread takes longer than reading it.
+    const next = async (): Promise<number> =>
+      size < CHUNK_BYTES ? readSync(file, buffer) : (await promisify(read)(file, buffer, 0, size, null)).bytesRead
     for (let length = await next(); length > 0; length = await next()) yield buffer.subarray(0, length)
   } finally {
     closeSync(file)

@@ -19,7 +19,8 @@ export function decodeNested(bytes: Uint8Array, format: NestedFormat): Layout {
   const tape = new Tape(bytes)
   const root = tape.open(tape.use([ROOT]), 0)
   const { label, struct } = format.read(tape, 0, bytes.length, ROOT.region, new Map())
-  const shape: NodeShape = { ...ROOT, label, ...(struct ? { struct } : {}) }
+  // Not a spread, which is slow with new keys: see `annotate`.
+  const shape: NodeShape = Object.assign({}, ROOT, { label }, struct && { struct })
   tape.reshape(root, shape)
   tape.close(root, bytes.length)
   const message = messageOfShape(shape)

@@ -96,6 +96,7 @@ export async function summarise(
   const { list, filter, showSecrets, lookAhead } = reading
   await loadCodecs()
   const inspection = new Inspection(list)
+  inspection.model.reader.readsContents = false
   const matches = filter.terms.length > 0 ? new Set<number>() : undefined
   const matcher =
     matches &&

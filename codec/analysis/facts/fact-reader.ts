@@ -17,9 +17,9 @@ import { uuidBytes } from '../../bytes/uuid.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { headerVersionOf, messageOf, resolveHeader, type Side } from '../../frame/header.ts'
-import { readAs } from '../../frame/choose-format.ts'
-import { decodeAs } from '../../frame/decode.ts'
+import { decodePlain } from '../../frame/decode.ts'
 import { type FrameSpec, hasHeader, headerStart } from '../../frame/frame-spec.ts'
+import { opened } from '../../frame/nested-formats.ts'
 import { Skimmer } from '../../message/skim.ts'
 import { KNOWN_TOPICS } from '../../nested/field-formats.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
@@ -49,6 +49,8 @@ export class FactReader {
   readonly topics: TopicIndex
   /** Called when a topic id gets a name. `previous` is the number that the id has had so far, if any. */
   onNamed: ((topic: number, previous: number | undefined, id: number) => void) | undefined
+  /** @internal Without it, `contents` stay empty. Only the line of an exchange and its filter need them. */
+  readsContents = true
   readonly #list: FrameList
   readonly #texts = new Names()
   readonly #topicIds = new Names(base64UrlEncode)
@@ -183,11 +185,9 @@ export class FactReader {
     const row = (this.#row = new PartitionRow(this.#topic, partition ?? 0, 0))
     if (partition !== undefined) this.details.rows.push(row)
     this.#readRecords(0, bytes.length)
-    if (topic === undefined || !KNOWN_TOPICS.includes(topic)) return this.#finishFacts()
-    return {
-      ...this.#finishFacts(),
-      contents: summariseInternalRecords(readAs(decodeAs(bytes, spec), '', `topic:${topic}`)),
-    }
+    if (!this.readsContents || topic === undefined || !KNOWN_TOPICS.includes(topic)) return this.#finishFacts()
+    const layout = opened(decodePlain(bytes, spec), new Map([['', `topic:${topic}`]]))
+    return { ...this.#finishFacts(), contents: summariseInternalRecords(layout) }
   }
 
   #readPrinted(topic: string | null): FrameFacts {

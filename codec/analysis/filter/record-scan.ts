@@ -87,6 +87,7 @@ export class RecordScan {
       },
       isFiltered,
     )
+    this.#tracker.notes.model.reader.readsContents = false
   }
 
   readonly add: FrameSink = (index, bytes, gaps) => {

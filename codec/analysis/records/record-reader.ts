@@ -299,10 +299,15 @@ export class RecordReader {
     const { id, name = this.topics.names.get(id ?? '') } = data.topic
     const start = startOf(batch, frame)
     const isAborted = this.#isAborted(frame, data, batch, offset) === true
-    const location = { frame: frame.index, start, name, id, partition: data.partition, caveats: undefined, framedParts }
     return this.#createContext(
       {
-        ...location,
+        frame: frame.index,
+        start,
+        name,
+        id,
+        partition: data.partition,
+        caveats: undefined,
+        framedParts,
         hasWrongCrc: hasWrongCrc(batch, name ?? id),
         isTruncated: batch.isTruncated,
         isSnapshot: frame.isSnapshot,

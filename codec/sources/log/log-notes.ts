@@ -40,10 +40,9 @@ function findRepeated(files: readonly BrokerFile[]): LogFolder[][] {
 
 export function describeLogFiles({ leftOut, kept, lastCopies, trimmed }: LogFileReport): string[] {
   const repeated = findRepeated(kept)
+  const byPartition = new Map(repeated.map((folders) => [folders[0]!.partition, folders]))
   function nameOf(folder: LogFolder): string {
-    const other = repeated
-      .find(([first]) => first!.partition === folder.partition)
-      ?.find(({ path }) => path !== folder.path)
+    const other = byPartition.get(folder.partition)?.find(({ path }) => path !== folder.path)
     return other ? nameFolderBeside(folder, other) : folder.name
   }
   const starts = trimmed.map(({ folder, startOffset }) => `${nameOf(folder)} starts at offset ${startOffset}`)

@@ -24,9 +24,13 @@ const KINDS: readonly (readonly [RegExp, FrameKind])[] = (
 /** The folder and the name of a file, which can be a path of any system. */
 export const folderAndFileName = (path: string): string => path.split(/[/\\]/).filter(Boolean).slice(-2).join('/')
 
-export const baseName = (path: string): string => path.split(/[/\\]/).at(-1)!
+export const baseName = (path: string): string =>
+  path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1)
 
-const rankOf = (path: string): number => KINDS.findIndex(([name]) => name.test(baseName(path)))
+function rankOf(path: string): number {
+  const name = baseName(path)
+  return KINDS.findIndex(([pattern]) => pattern.test(name))
+}
 
 /** What is in a file with this name or path; undefined if brokers store no such file. */
 export const storedKind = (path: string): FrameKind | undefined => KINDS[rankOf(path)]?.[1]
