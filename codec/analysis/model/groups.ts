@@ -18,6 +18,7 @@ import {
 import type { SeenFrame } from './seen-frame.ts'
 import { traitsOf } from '../api-traits.ts'
 import { STATIC_LEAVE_EPOCH } from './rebalances.ts'
+import { isStable, markChanged, type Owners } from './reconciliation.ts'
 
 export interface GroupHistory {
   readonly group: string
@@ -47,8 +48,7 @@ const MAX_ASSIGNMENTS = 2000
 
 export class Groups {
   readonly all = new Map<string, Group>()
-  /** By group, topic and partition: the member that it was last assigned to. */
-  readonly #owners = new WeakMap<Group, Map<string, GroupMember>>()
+  readonly #owners = new WeakMap<Group, Owners>()
 
   takeRequest(frame: SeenFrame): void {
     const { apiKey, facts, session } = frame
@@ -82,7 +82,7 @@ export class Groups {
       if (!isSameAssignment(member.owned.value, owned)) acknowledge(frame, member, owned)
       // It joined before the capture began.
       if (!member.assignment.value) this.#assign(frame, group, member, owned, 'TopicPartitions')
-      reconcile(frame, group, this.#owners.get(group), 'TopicPartitions')
+      this.#reconcile(frame, group, 'TopicPartitions')
     }
   }
 
@@ -177,7 +177,11 @@ export class Groups {
     if (memberEpoch > (group.generation.value ?? -1)) group.generation.infer(memberEpoch, frame, 'MemberEpoch')
     if (assignment && 'topicPartitions' in assignment)
       this.#assign(frame, group, member, assignedByIds(assignment.topicPartitions), 'Assignment')
-    if (isChanged || assignment) reconcile(frame, group, this.#owners.get(group), 'MemberEpoch')
+    if (isChanged || assignment) this.#reconcile(frame, group, 'MemberEpoch')
+  }
+
+  #reconcile(frame: SeenFrame, group: Group, field: string): void {
+    group.state.infer(isStable(group, this.#owners.get(group)) ? 'Stable' : 'Reconciling', frame, field)
   }
 
   /** If `field` is undefined, the assignment is inferred from the success of the leader's SyncGroup. */
@@ -212,13 +216,14 @@ export class Groups {
     topics: readonly AssignedTopic[],
     field: string,
   ): void {
-    const owners = this.#owners.get(group) ?? new Map<string, GroupMember>()
+    const owners = this.#owners.get(group) ?? new Map<string, Map<number, GroupMember>>()
     this.#owners.set(group, owners)
-    for (const { topic, partitions } of topics)
+    for (const { topic, partitions } of topics) {
+      const ofTopic = owners.get(topic) ?? new Map<number, GroupMember>()
+      owners.set(topic, ofTopic)
       for (const partition of partitions) {
-        const key = `${partition} ${topic}`
-        const other = owners.get(key)
-        owners.set(key, member)
+        const other = ofTopic.get(partition)
+        ofTopic.set(partition, member)
         if (
           other === member ||
           !other?.period?.topics.some((one) => one.topic === topic && one.partitions.includes(partition))
@@ -226,9 +231,11 @@ export class Groups {
           continue
         endPeriod(other, frame.time)
         other.assignment.infer([], frame, field)
+        markChanged(group, other)
         // Under KIP-848, a member that is alive gives a partition up before another gets it.
         if (group.protocol === 'consumer') drop(frame, group, other, field)
       }
+    }
   }
 }
 
@@ -266,6 +273,7 @@ function handleError(frame: SeenFrame, group: Group, id: string, code: number): 
     // The coordinator keeps the member. It gives up its partitions, and joins again under the same id.
     member.status.infer('joining', frame, 'ErrorCode')
     member.assignment.infer([], frame, 'ErrorCode')
+    markChanged(group, member)
     endPeriod(member, frame.time)
   }
 }
@@ -285,11 +293,14 @@ function replaceStatic(frame: SeenFrame, group: Group, instanceId: string, field
   return away !== undefined
 }
 
+/** For a member that is about to change. */
 function memberOf(group: Group, id: string): GroupMember {
   let member = group.current.get(id)
-  if (member) return member
-  setBounded(group.current, id, (member = new GroupMember(id)))
-  pushBounded(group.members, member)
+  if (!member) {
+    setBounded(group.current, id, (member = new GroupMember(id)))
+    pushBounded(group.members, member)
+  }
+  markChanged(group, member)
   return member
 }
 
@@ -341,31 +352,6 @@ function handleJoinResponse(frame: SeenFrame, group: Group, member: GroupMember,
   for (const { memberId } of members) group.current.get(memberId)?.status.infer('member', frame, 'Members')
 }
 
-/** A group is stable when all members have the latest epoch, and own what they were assigned. */
-function reconcile(
-  frame: SeenFrame,
-  group: Group,
-  owners: ReadonlyMap<string, GroupMember> | undefined,
-  field: string,
-): void {
-  const isSettled = ({ epoch, assignment, owned }: GroupMember): boolean =>
-    epoch.value === group.generation.value &&
-    (group.protocol !== 'consumer' || !assignment.value || isSameAssignment(owned.value ?? [], assignment.value))
-  let isStable = true
-  for (const member of group.current.values()) if (!(isStable = isSettled(member))) break
-  group.state.infer(isStable && !isHandingOver(group, owners) ? 'Stable' : 'Reconciling', frame, field)
-}
-
-/** KIP-848: a member has released a partition, and one without any has yet to get it. */
-function isHandingOver(group: Group, owners: ReadonlyMap<string, GroupMember> | undefined): boolean {
-  const assignments = [...group.current.values()].map(({ assignment }) => assignment.value)
-  if (!owners || !assignments.some((topics) => topics?.length === 0)) return false
-  const assigned = assignments.flatMap((topics) => topics ?? [])
-  const names = new Set(assigned.map(({ topic }) => topic))
-  const known = [...owners.keys()].filter((key) => names.has(key.slice(key.indexOf(' ') + 1)))
-  return known.length > assigned.reduce((sum, { partitions }) => sum + partitions.length, 0)
-}
-
 function endPeriod(member: GroupMember, time: number): void {
   if (member.period) member.period.to = time
   member.period = undefined
@@ -376,6 +362,7 @@ function drop(frame: SeenFrame, group: Group, member: GroupMember, field: string
   member.status.infer('gone', frame, field)
   endPeriod(member, frame.time)
   group.current.delete(member.id)
+  markChanged(group, member)
 }
 
 function depart(
