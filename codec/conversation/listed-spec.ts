@@ -90,8 +90,13 @@ export function parsePartitionFolder(name: string): PartitionFolder | undefined 
   return topic === undefined ? undefined : { topic, partition: Number(partition), isSetAside: suffix !== undefined }
 }
 
-const partitionFolderOf = (file: string): PartitionFolder | undefined =>
-  parsePartitionFolder(file.split('/').at(-2) ?? '')
+/** It is asked several times for each batch of a file. */
+let lastFile: { readonly name: string; readonly folder?: PartitionFolder | undefined } = { name: '' }
+
+function partitionFolderOf(name: string): PartitionFolder | undefined {
+  if (name !== lastFile.name) lastFile = { name, folder: parsePartitionFolder(name.split('/').at(-2) ?? '') }
+  return lastFile.folder
+}
 
 /** A snapshot of the metadata log (KIP-630). It numbers its records from 0, so these are not offsets of the log. */
 export const isSnapshotFile = (name: string): boolean => /\.checkpoint(?:\.[a-z]+)*$/.test(name)

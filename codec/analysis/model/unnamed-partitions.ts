@@ -32,10 +32,11 @@ export class UnnamedPartitions {
 
   /** All but those that another one might continue after a gap. */
   listLast(): Partition[] {
-    const logs = [...this.#partitions]
     const startOf = (log: LooseLog | Connection): number => ('startOffset' in log ? log.startOffset : Infinity)
+    // Two, because the latest can be the partition itself.
+    const latest = [...this.#partitions].sort(([a], [b]) => startOf(b) - startOf(a)).slice(0, 2)
     const mayContinue = (partition: Partition): boolean =>
-      logs.some(([log, other]) => other !== partition && startOf(log) >= partition.scannedOffset)
+      latest.some(([log, other]) => other !== partition && startOf(log) >= partition.scannedOffset)
     return [...this.#folders.values(), ...[...this.#partitions.values()].filter((one) => !mayContinue(one))]
   }
 

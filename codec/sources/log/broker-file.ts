@@ -59,6 +59,8 @@ export interface BrokerFile {
   readonly open: () => SourceInput['chunks'] | undefined
 }
 
+const SUFFIX = new RegExp(ENDING)
+
 /** Undefined if brokers store no such file. */
 export function toBrokerFile(
   input: Pick<SourceInput, 'name' | 'path'>,
@@ -74,7 +76,7 @@ export function toBrokerFile(
     kind,
     isSegment: baseOffsetOfFile(name) !== undefined,
     baseOffset: /^\d{20}\./.test(name) ? Number.parseInt(name, 10) : undefined,
-    suffix: new RegExp(ENDING).exec(name)![1] as BrokerFile['suffix'],
+    suffix: SUFFIX.exec(name)![1] as BrokerFile['suffix'],
     open,
   }
 }

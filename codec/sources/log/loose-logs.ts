@@ -31,26 +31,59 @@ export function findLooseLog(
     // A folder such as broker-1 only looks like that of a partition.
     onRemark?.(`These records have the format of ${topic}, so the folder's name is not taken for their topic.`)
   }
-  const logs = [...new Set(list.connections.flatMap(({ looseLog }) => looseLog ?? []))]
+  const logs = logsOfLists.get(list) ?? new LooseLogs()
+  logsOfLists.set(list, logs)
   // Compaction can remove a segment's first batches, but keeps its name.
   const startOffset = baseOffsetOfFile(file) ?? new BatchCursor().open(head, 0, head.length).baseOffset
-  const continued = findContinued(logs, file, startOffset)
+  const continued = logs.continueAt(file, startOffset)
   if (continued) {
     continued.segments++
     continued.topic ??= topic
     return continued
   }
-  if (logs.length > 0) onRemark?.(SEPARATE_LOG)
-  const isNameTaken = logs.some(({ name }) => name === file)
-  const name = isNameTaken ? `${file} (${logs.length + 1})` : file
-  return { name, segments: 1, startOffset, endOffset: NaN, topic }
+  if (logs.count > 0) onRemark?.(SEPARATE_LOG)
+  return logs.start(file, startOffset, topic)
 }
 
-/** Undefined also if several logs end there, and the folder does not tell them apart. */
-function findContinued(logs: readonly LooseLog[], file: string, offset: number): LooseLog | undefined {
-  const neighbours = logs.filter(({ name }) => folderOf(name) === folderOf(file))
-  const ending = (neighbours.length > 0 ? neighbours : logs).filter(({ endOffset }) => endOffset === offset)
-  return ending.length === 1 ? ending[0] : undefined
+const logsOfLists = new WeakMap<FrameList, LooseLogs>()
+
+/** Finds logs by where they end, because there can be thousands. */
+class LooseLogs {
+  count = 0
+  readonly #names = new Set<string>()
+  readonly #folders = new Set<string>()
+  /** Each log is here under its end offset alone, and with its folder. */
+  readonly #byEnd = new Map<string, Set<LooseLog>>()
+  /** The log of the latest segment. Its end is known only when the next segment begins. */
+  #growing: LooseLog | undefined
+
+  /** Undefined also if several logs end there, and the folder does not tell them apart. */
+  continueAt(file: string, offset: number): LooseLog | undefined {
+    if (this.#growing) for (const set of this.#setsOf(this.#growing)) set.add(this.#growing)
+    const folder = folderOf(file)
+    const ending = this.#endingAt(offset, this.#folders.has(folder) ? folder : undefined)
+    const [log] = ending.size === 1 ? ending : []
+    if (log) for (const set of this.#setsOf(log)) set.delete(log)
+    return (this.#growing = log)
+  }
+
+  start(file: string, startOffset: number, topic: string | undefined): LooseLog {
+    this.count++
+    const name = this.#names.has(file) ? `${file} (${this.count})` : file
+    this.#names.add(name)
+    this.#folders.add(folderOf(file))
+    return (this.#growing = { name, segments: 1, startOffset, endOffset: NaN, topic })
+  }
+
+  #setsOf({ name, endOffset }: LooseLog): Set<LooseLog>[] {
+    return [this.#endingAt(endOffset), this.#endingAt(endOffset, folderOf(name))]
+  }
+
+  #endingAt(offset: number, folder?: string): Set<LooseLog> {
+    const key = folder === undefined ? String(offset) : `${offset} ${folder}`
+    if (!this.#byEnd.has(key)) this.#byEnd.set(key, new Set())
+    return this.#byEnd.get(key)!
+  }
 }
 
 const folderOf = (file: string): string => file.slice(0, file.lastIndexOf('/') + 1).replace(/^\.\/$/, '')
