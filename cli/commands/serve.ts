@@ -2,11 +2,10 @@
 import { stat } from 'node:fs/promises'
 import { basename, sep } from 'node:path'
 import { Readable } from 'node:stream'
-import { pipeline } from 'node:stream/promises'
-import { decompressedName, decompressFile, FrameList, peek, storedKind } from '../../codec/index.ts'
+import { decompressedName, decompressFile, FrameList, storedKind, ignoreUnreadable } from '../../codec/index.ts'
 import { flagOption, integerOption } from '../process/arguments.ts'
 import { type Arguments, type Command, EXIT, UsageError } from '../process/command.ts'
-import { type Inputs, type ListedFile, listInputs, findRefusal } from '../input/read-inputs.ts'
+import { type Inputs, type ListedFile, listInputs, findRefusal, readListed } from '../input/read-inputs.ts'
 import { inputOptions, KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from '../input/input-options.ts'
 import { TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from '../input/topic-names.ts'
 import { columns } from '../process/columns.ts'
@@ -16,15 +15,9 @@ import { readWithSchemas } from '../schemas/read-with-schemas.ts'
 import { openSchemas, SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { BROKER_HELP, BROKER_OPTIONS, hasBrokerOptions, readBrokerOptions } from '../broker/broker-options.ts'
-import {
-  newSecret,
-  openPage,
-  type Page,
-  type PageOptions,
-  type RouteHandler,
-  type Routes,
-} from '../server/page-server.ts'
+import { newSecret, openPage, type Page, type PageOptions } from '../server/page-server.ts'
 import { startBrokerSession } from '../tap/broker-session.ts'
+import { fileRoutes, type ServedFile } from '../server/file-routes.ts'
 
 /** Browsers store documents and settings by port, so it stays the same. `npm start` has 4180 and the tap 4181. */
 const DEFAULT_PORT = 4182
@@ -66,13 +59,6 @@ export const SERVE: Command = {
   run: serve,
 }
 
-interface ServedFile {
-  /** Without its path, which the page has no need to know. */
-  readonly name: string
-  /** The decompressed content, from its start. */
-  readonly read: () => AsyncIterable<Uint8Array>
-}
-
 async function serve(args: Arguments, io: Io): Promise<number> {
   const port = integerOption(args, 'port', 1, 65535)
   const broker = hasBrokerOptions(args) ? await readBrokerOptions(args, io) : undefined
@@ -83,7 +69,7 @@ async function serve(args: Arguments, io: Io): Promise<number> {
   const files: ServedFile[] = []
   const listed = await listInputs(inputs.names, io, inputs.keyLogs)
   for (const [i, name] of nameForPage(listed).entries()) {
-    const file = await openFile(listed[i]!.name, name, io)
+    const file = await openFile(listed[i]!, name, io)
     if (file) files.push(file)
   }
   if (listed.length > 0 && files.length === 0) return EXIT.broken
@@ -101,7 +87,7 @@ async function serve(args: Arguments, io: Io): Promise<number> {
       opensBrowser: flagOption(args, 'open'),
       secret: newSecret(),
       ...firstPage(files.length > 0, supply.isGiven, broker !== undefined),
-      routes: { ...supply.routes, ...fileRoutes(files, inputs), ...session?.routes },
+      routes: { ...supply.routes, ...fileRoutes(files, inputs.topicNames), ...session?.routes },
     })
     io.note('Press Ctrl+C to stop.')
     await stopped
@@ -128,22 +114,26 @@ function fetchSchemas(files: readonly ServedFile[], inputs: Inputs, supply: Sche
   })
 }
 
-/** Undefined for an archive, after a note. Throws UsageError for a file that is unreadable or empty. */
-async function openFile(path: string, name: string, io: Io): Promise<ServedFile | undefined> {
+/** Undefined for an archive, after a note. Throws UsageError for a named file that is unreadable or empty. */
+async function openFile(file: ListedFile, name: string, io: Io): Promise<ServedFile | undefined> {
+  const path = file.name
+  // A folder's file can go at any time. The page reports that.
+  const isInFolder = file.folder !== undefined
   const label = path === '-' ? 'standard input' : path
   const stats = path === '-' ? undefined : await stat(path).catch(() => undefined)
   // A pipe can be read only once, but the page asks again on each reload.
-  const buffered = stats?.isFile() ? undefined : await readPipe(path, label, io)
-  const chunks = (): AsyncIterable<Uint8Array> => (buffered ? Readable.from([buffered]) : io.chunks(path))
-  const refusal = await findRefusal(chunks())
+  const buffered = isInFolder || stats?.isFile() ? undefined : await readPipe(path, label, io)
+  const chunks = (): AsyncIterable<Uint8Array> => (buffered ? Readable.from([buffered]) : readListed(file, io))
+  const refusal = isInFolder && storedKind(name) ? undefined : await findRefusal(chunks()).catch(ignoreUnreadable)
   if (refusal !== undefined) {
     io.note(`${label}: ${refusal}`)
     return undefined
   }
-  for await (const chunk of chunks())
-    if (chunk.length > 0) return { name, read: () => decompressFile(chunks(), io.note) }
+  const served = { name, read: () => decompressFile(chunks(), io.note) }
+  if (isInFolder) return served
+  for await (const chunk of chunks()) if (chunk.length > 0) return served
   // A segment that was just rolled is empty, and so are its indexes.
-  if (storedKind(name) !== undefined) return { name, read: chunks }
+  if (storedKind(name) !== undefined) return served
   throw new UsageError(`${label} is empty`)
 }
 
@@ -166,25 +156,4 @@ function nameForPage(files: readonly ListedFile[]): string[] {
 function readPipe(path: string, label: string, io: Io): Promise<Uint8Array> {
   io.status?.(`Reading ${label}. The page starts when it ends, or at Ctrl+C.`)
   return io.read(path).finally(() => io.status?.(''))
-}
-
-/** Files are requested by index, so no part of a URL ever becomes a path. */
-function fileRoutes(files: readonly ServedFile[], { topicNames }: Inputs): Routes {
-  const json =
-    (value: unknown): RouteHandler =>
-    (response) =>
-      void response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(value))
-  return {
-    'GET /live/files': json(files.map(({ name }) => name)),
-    'GET /live/topic-names': json([...topicNames]),
-    ...Object.fromEntries(files.map((file, index) => [`GET /live/files/${index}`, fileRoute(file)])),
-  }
-}
-
-function fileRoute(file: ServedFile): RouteHandler {
-  return async (response) => {
-    // Reads before the status is sent: the file may have been deleted since the start.
-    const { chunks } = await peek(file.read(), 1)
-    await pipeline(chunks, response.writeHead(200, { 'content-type': 'application/octet-stream' }))
-  }
 }

@@ -33,7 +33,7 @@ import {
 import { type Arguments, UsageError } from '../process/command.ts'
 import type { Inputs } from '../input/read-inputs.ts'
 import { FORM_OPTION, formOption, inputOptions, KEYLOG_OPTION, resolveInputs } from '../input/input-options.ts'
-import { locateInPartition } from '../input/locate-file.ts'
+import { createLocator } from '../input/locate-file.ts'
 import { TOPIC_NAME_OPTIONS } from '../input/topic-names.ts'
 import type { Io } from '../process/io.ts'
 import { ProgressLine } from '../process/progress.ts'
@@ -113,7 +113,7 @@ export async function frameOptions(args: Arguments, io: Io, files = args.positio
   const { form, chosen } = formOptions(args, file)
   const limit = sizeOption(args, 'limit')
   const supply = await openSchemas(args, io)
-  const ofFolder = topicOfSegment(locateInPartition(file, io) ?? file)
+  const ofFolder = topicOfSegment(createLocator(io)(file) ?? file)
   // The records of Kafka's own topics show their topic themselves.
   const isInFolder = (supply.isGiven || hasOwnFormats(ofFolder)) && !KNOWN_TOPICS.includes(ofFolder ?? '')
   const named = textOption(args, 'topic') ?? (isInFolder ? ofFolder : undefined)

@@ -7,12 +7,13 @@ import {
   readKeys,
   storedKind,
   visibleText,
+  ignoreUnreadable,
 } from '../../codec/index.ts'
 import { choiceOption } from '../process/arguments.ts'
 import { type Arguments, UsageError } from '../process/command.ts'
 import type { Io } from '../process/io.ts'
 import { NODE_CRYPTO } from '../process/node-engines.ts'
-import { canReadTwice, type Inputs } from './read-inputs.ts'
+import { canReadTwice, type Inputs, readListed } from './read-inputs.ts'
 import { type GivenNames, readTopicNames } from './topic-names.ts'
 
 export const KEYLOG_OPTION = { keylog: { type: 'string', multiple: true } } as const
@@ -60,9 +61,10 @@ export async function resolveInputs(options: InputOptions, io: Io): Promise<Inpu
   const keyLogs = new Set<string>()
   const isLive = !(await canReadTwice(files, io))
   const note = (text: string): void => io.note(visibleText(text))
-  const read = async (name: string): Promise<void> => {
+  const read = async (name: string, folder?: string): Promise<void> => {
     const damage: string[] = []
-    const chunks = (): AsyncIterable<Uint8Array> => decompressFile(io.chunks(name, true), (text) => damage.push(text))
+    const chunks = (): AsyncIterable<Uint8Array> =>
+      decompressFile(readListed({ name, folder }, io), (text) => damage.push(text))
     if ((await readKeys({ name, chunks }, keys, note)) !== 'key-log') return
     keyLogs.add(name)
     for (const text of damage) note(`${name}: ${text}`)
@@ -81,7 +83,8 @@ export async function resolveInputs(options: InputOptions, io: Io): Promise<Inpu
   }
   for (const given of files.filter((name) => name !== '-'))
     for (const name of (await io.filesIn(given)) ?? [given])
-      if (!keyLogs.has(name) && storedKind(name) === undefined && io.isFile?.(name) === true) await read(name)
+      if (!keyLogs.has(name) && storedKind(name) === undefined && io.isFile?.(name) === true)
+        await read(name, name === given ? undefined : given).catch(ignoreUnreadable)
   const names = files.filter((name) => !keyLogs.has(name))
   const tls = { keys, crypto: NODE_CRYPTO }
   // A key log alone stays an input, whose reader says what it is for.

@@ -3,23 +3,36 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { decompressedName, isInPartitionFolder, storedKind } from '../../codec/index.ts'
 import type { Io } from '../process/io.ts'
 
-/** An absolute path through the partition's folder; undefined without such a folder. A link's own name comes first. */
-export function locateInPartition(name: string, { isFile, realPath, env }: Io): string | undefined {
-  if (name === '-' || !realPath || isFile?.(name) !== true) return undefined
+/** Undefined for what was deleted, such as a here-document. */
+export function findRealPath(name: string, io: Io): string | undefined {
   try {
-    const real = realPath(name)
-    const links = resolve(name) === real ? [] : [resolve(name), join(realPath(dirname(name)), basename(name))]
-    // Only the shell knows the link through which it has entered the working directory.
-    const paths = [resolve(env.PWD ?? '', name), ...links, real]
-    // A renamed copy is often in a folder such as ticket-4711.
-    const isOfBroker = (path: string): boolean =>
-      storedKind(decompressedName(path)) !== undefined || isFile(join(dirname(path), 'partition.metadata'))
-    return paths.find(
-      (path) =>
-        isInPartitionFolder(path) && isOfBroker(path) && isFile(path) && (path === real || realPath(path) === real),
-    )
+    return io.realPath?.(name)
   } catch {
-    // An open file that was deleted, such as a here-document, has no path.
     return undefined
+  }
+}
+
+/** An absolute path through the partition's folder; undefined without such a folder. A link's own name comes first. */
+type Locate = (name: string) => string | undefined
+
+/** It looks at each folder once, and also locates a file that has gone since it was listed. */
+export function createLocator(io: Io): Locate {
+  const folders = new Map<string, string[]>()
+  function listPathsOf(folder: string): string[] {
+    const real = findRealPath(folder, io) ?? resolve(folder)
+    // Only the shell knows the link through which it has entered the working directory.
+    const paths = [resolve(io.env.PWD ?? '', folder), resolve(folder), real]
+    return paths.filter((path) => path === real || findRealPath(path, io) === real)
+  }
+  // A renamed copy is often in a folder such as ticket-4711.
+  const isOfBroker = (path: string): boolean =>
+    storedKind(decompressedName(path)) !== undefined || io.isFile?.(join(dirname(path), 'partition.metadata')) === true
+  const isInPartition = (path: string): boolean => isInPartitionFolder(path) && isOfBroker(path)
+  return (name) => {
+    if (name === '-' || !io.realPath) return undefined
+    const folder = dirname(name)
+    if (!folders.has(folder)) folders.set(folder, listPathsOf(folder))
+    const paths = folders.get(folder)!.map((path) => join(path, basename(name)))
+    return paths.find(isInPartition) ?? [findRealPath(name, io) ?? ''].find(isInPartition)
   }
 }

@@ -14,11 +14,15 @@ import {
   storedKind,
   topicIndexOf,
   visibleText,
+  describeUnreadable,
+  ignoreUnreadable,
+  readOrSkip,
+  UnreadableFile,
 } from '../../codec/index.ts'
 import type { Io } from '../process/io.ts'
 import type { ProgressLine } from '../process/progress.ts'
-import { UsageError } from '../process/command.ts'
-import { locateInPartition } from './locate-file.ts'
+import { FileError, UsageError } from '../process/command.ts'
+import { createLocator, findRealPath } from './locate-file.ts'
 import { describeWrongNames } from './topic-names.ts'
 
 /** The first packet of a capture is within these bytes. */
@@ -49,18 +53,47 @@ interface OpenInputsOptions {
   readonly list?: FrameList
 }
 
+/** All passes over the inputs share one listing. Otherwise a later pass would not notice a file that has gone. */
+const listings = new WeakMap<Inputs, { readonly files: ListedFile[]; readonly notes: string[] }>()
+
+async function listOnce(inputs: Inputs, io: Io, note: Io['note']): Promise<ListedFile[]> {
+  const { names, keyLogs } = inputs
+  const known = listings.get(inputs)
+  const notes = known?.notes ?? []
+  try {
+    const files =
+      known?.files ?? (await listInputs(names.length === 0 ? ['-'] : names, io, keyLogs, (text) => notes.push(text)))
+    listings.set(inputs, { files, notes })
+    return files
+  } finally {
+    for (const text of notes) note(text)
+  }
+}
+
+/** Each chunk can overwrite the last. A folder's file throws UnreadableFile. */
+export async function* readListed(
+  { name, folder }: Pick<ListedFile, 'name' | 'folder'>,
+  io: Io,
+): AsyncGenerator<Uint8Array> {
+  try {
+    yield* io.chunks(name, true)
+  } catch (error) {
+    throw folder !== undefined && error instanceof FileError ? new UnreadableFile(name, error.reason) : error
+  }
+}
+
 /** One input for each file; folders give their files. Without names it is standard input. */
 async function* openInputs(inputs: Inputs, io: Io, { note, list }: OpenInputsOptions): AsyncGenerator<SourceInput> {
   const { names, keyLogs, opened } = inputs
   const follow = (name: string, chunks: SourceInput['chunks']) =>
-    io.isFile?.(name) === true ? chunks : followKeyLogs(chunks, inputs, io)
+    keyLogs.size === 0 || io.isFile?.(name) === true ? chunks : followKeyLogs(chunks, inputs, io)
   for (const { name, chunks } of opened ?? []) yield { name, chunks: follow(name, chunks), isNamed: opened!.length > 1 }
   if (opened) return
-  const files = await listInputs(names.length === 0 ? ['-'] : names, io, keyLogs, note)
-  const open = ({ name }: ListedFile) => (isPipe(name, io) ? undefined : decompressFile(io.chunks(name)))
-  for (const { name, path, isInPartition } of await selectLiveFiles(files, { list, onRemark: note, open })) {
+  const files = await listOnce(inputs, io, note)
+  const open = (file: ListedFile) => (isPipe(file.name, io) ? undefined : decompressFile(readListed(file, io)))
+  for (const { name, folder, path, isInPartition } of await selectLiveFiles(files, { list, onRemark: note, open })) {
     const isNamed = names.length > 1 || name !== (names[0] ?? '-')
-    const chunks = decompressFile(io.chunks(name, true), (text) => {
+    const chunks = decompressFile(readListed({ name, folder }, io), (text) => {
       list?.skip('damaged-file')
       note(isNamed ? `${name}: ${text}` : text)
     })
@@ -120,11 +153,15 @@ export async function readInputs(
     onRemark: note,
     onProgress: (bytes) => progress.step(`Reading: ${(bytes / 2 ** 20).toFixed(0)} MiB, ${String(list.length)} frames`),
   })
-  for await (const input of openInputs(inputs, io, { note, list })) {
-    let atLastChunk = { ...list.skipped }
-    const chunks = afterEach(() => void (atLastChunk = { ...list.skipped }))(input.chunks)
-    await sequence.read({ ...input, chunks: follow?.(chunks) ?? chunks })
-    if (io.isFile?.(input.name) !== true) await excuseTruncation(list, atLastChunk, io)
+  try {
+    for await (const input of openInputs(inputs, io, { note, list })) {
+      let atLastChunk = { ...list.skipped }
+      const chunks = afterEach(() => void (atLastChunk = { ...list.skipped }))(input.chunks)
+      await readOrSkip(list, input, () => sequence.read({ ...input, chunks: follow?.(chunks) ?? chunks }))
+      if (input.size === undefined && io.isFile?.(input.name) !== true) await excuseTruncation(list, atLastChunk, io)
+    }
+  } finally {
+    for (const text of describeUnreadable(list.unreadableFiles)) note(text)
   }
   sequence.end()
   progress.clear()
@@ -153,8 +190,7 @@ export interface ListedFile {
   readonly isInPartition: boolean
 }
 
-function toListedFile(name: string, io: Io, folder?: string): ListedFile {
-  const located = locateInPartition(name, io)
+function toListedFile(name: string, located: string | undefined, folder?: string): ListedFile {
   return { name, folder, path: located ?? resolve(name), isInPartition: isInPartitionFolder(located ?? name) }
 }
 
@@ -169,29 +205,35 @@ export async function listInputs(
 ): Promise<ListedFile[]> {
   const files: ListedFile[] = []
   const folders: string[] = []
+  const locate = createLocator(io)
   for (const name of names) {
     const inside = name === '-' ? undefined : await listFolder(name, io)
     if (inside) folders.push(name)
-    else files.push(toListedFile(name, io))
-    for (const path of inside ?? []) if (!keyLogs.has(path)) files.push(toListedFile(path, io, name))
+    else files.push(toListedFile(name, locate(name)))
+    for (const path of inside ?? []) if (!keyLogs.has(path)) files.push(toListedFile(path, locate(path), name))
   }
   if (files.length === 1 && folders.length === 0) return files
-  const { captures, stored, others } = await orderInputs(files, ({ name }) =>
-    isPipe(name, io) ? undefined : decompressFile(headOf(io.chunks(name))),
+  const { captures, stored, others } = await orderInputs(files, (file) =>
+    isPipe(file.name, io) ? undefined : decompressFile(headOf(readListed(file, io))),
   )
   const isWanted = ({ name, folder }: ListedFile): boolean => folder === undefined || CAPTURE_NAME.test(name)
   const wanted = [...captures, ...stored, ...others.filter(isWanted)]
   const skipped: string[] = []
-  for (const { name } of others.filter((file) => !isWanted(file))) {
-    const refusal = isPipe(name, io) ? undefined : await findRefusal(io.chunks(name))
-    if (refusal === undefined) skipped.push(visibleText(name))
+  // Such as the folder of a deleted partition. They stay in the list, to be counted like a file that goes later.
+  const unreadable: ListedFile[] = []
+  for (const file of others.filter((one) => !isWanted(one))) {
+    const { name } = file
+    const refusal = isPipe(name, io) ? undefined : await findRefusal(readListed(file, io)).catch(ignoreUnreadable)
+    if (io.isReadable?.(name) === false) unreadable.push(file)
+    else if (refusal === undefined) skipped.push(visibleText(name))
     else note(`Skipped ${visibleText(name)}: ${refusal}`)
   }
-  const empty = folders.find((name) => !wanted.some(({ folder }) => folder === name))
+  const filled = new Set(wanted.map(({ folder }) => folder))
+  const empty = folders.find((name) => !filled.has(name))
   if (empty !== undefined) throw new UsageError(`${empty} has neither log segments nor captures`)
   if (skipped.length > MAX_NAMED) skipped.push(`and ${String(skipped.splice(MAX_NAMED).length)} more`)
   if (skipped.length > 0) note(`Skipped, neither a capture nor a log segment or index: ${skipped.join(', ')}.`)
-  return wanted
+  return [...wanted, ...unreadable]
 }
 
 /** The paths in a folder. Subfolders with files of a broker are replaced by their paths. Undefined for a file. */
@@ -204,7 +246,7 @@ async function listFolder(
   const entries = await io.filesIn(folder)
   if (!entries) return undefined
   // A link, such as `current`, can lead to a folder a second time.
-  const realPath = io.realPath?.(folder) ?? folder
+  const realPath = findRealPath(folder, io) ?? folder
   if (depth > MAX_DEPTH || visited.has(realPath)) return []
   visited.add(realPath)
   const isOfBroker = (path: string): boolean => storedKind(path) !== undefined

@@ -5,6 +5,15 @@ import type { Io } from './io.ts'
 /** Thrown for wrong usage; the message says what is wrong. The exit status is 2. */
 export class UsageError extends Error {}
 
+export class FileError extends UsageError {
+  constructor(
+    file: string,
+    readonly reason: string,
+  ) {
+    super(`${file} cannot be read: ${reason}`)
+  }
+}
+
 /** Exit statuses of the process. */
 export const EXIT = { decoded: 0, broken: 1, usage: 2, outputClosed: 141 } as const
 

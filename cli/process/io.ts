@@ -12,6 +12,7 @@ import {
   read,
   readSync,
   realpathSync,
+  type Stats,
   statSync,
 } from 'node:fs'
 import { open as openFile } from 'node:fs/promises'
@@ -19,7 +20,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { markIdle, plainBytes, readAllBytes } from '../../codec/index.ts'
-import { EXIT, UsageError } from './command.ts'
+import { EXIT, FileError, UsageError } from './command.ts'
 import { hexAdvice } from './arguments.ts'
 import { listFolder } from './folders.mjs'
 import { Interrupt, openPipe } from './live-input.ts'
@@ -51,6 +52,8 @@ export interface Io {
   readonly filesIn: (name: string) => Promise<readonly string[] | undefined>
   /** Whether it is a readable regular file, which unlike a pipe can be read twice. */
   readonly isFile?: (name: string) => boolean
+  /** Whether it exists, and may be read. */
+  readonly isReadable?: (name: string) => boolean
   /** The absolute path without links. */
   readonly realPath?: (name: string) => string
   /** The current size of a regular file, in bytes. */
@@ -135,9 +138,15 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
     },
     isFile,
     realPath: (name) => realpathSync(name),
-    sizeOf: (name) => (isFile(name) ? statSync(name).size : undefined),
+    isReadable: (name) => statReadable(name) !== undefined,
+    sizeOf: (name) => {
+      const stats = statReadable(name)
+      return stats?.isFile() ? stats.size : undefined
+    },
     filesIn: (name) => {
       try {
+        // Most entries are files, and an exception for each would take longer.
+        if (!statSync(name).isDirectory()) return Promise.resolve(undefined)
         return Promise.resolve(listFolder(name).map((file) => join(name, file)))
       } catch {
         return Promise.resolve(undefined)
@@ -208,14 +217,16 @@ async function* readIntoOneBuffer(name: string): AsyncGenerator<Uint8Array> {
   }
 }
 
-function isFile(name: string): boolean {
+function statReadable(name: string): Stats | undefined {
   try {
     accessSync(name, constants.R_OK)
-    return statSync(name).isFile()
+    return statSync(name)
   } catch {
-    return false
+    return undefined
   }
 }
+
+const isFile = (name: string): boolean => statReadable(name)?.isFile() === true
 
 /** Resolves when the stream can take more, or is closed. */
 const waitForDrain = (stream: NodeJS.WriteStream): Promise<void> =>
@@ -229,7 +240,7 @@ const waitForDrain = (stream: NodeJS.WriteStream): Promise<void> =>
 
 const EVENTS = ['drain', 'close', 'error'] as const
 
-/** The chunks of a stream. Throws UsageError if it cannot be read. */
+/** The chunks of a stream. Throws FileError if it cannot be read. */
 async function* readable(stream: AsyncIterable<unknown>, name: string | undefined): AsyncGenerator<Uint8Array> {
   try {
     for await (const chunk of stream) yield plainBytes(chunk as Buffer)
@@ -238,7 +249,7 @@ async function* readable(stream: AsyncIterable<unknown>, name: string | undefine
     // An error without a code comes from the consumer, not from the file.
     if (code === undefined) throw error
     const reason = `${describeFileError(error as NodeJS.ErrnoException)}${hexAdvice(name ?? '')}`
-    throw new UsageError(`${name ?? 'standard input'} cannot be read: ${reason}`)
+    throw new FileError(name ?? 'standard input', reason)
   }
 }
 

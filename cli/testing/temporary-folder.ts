@@ -5,10 +5,10 @@ import { dirname, join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import { processIo } from '../process/io.ts'
 
-const { read, chunks, filesIn, isFile, realPath, sizeOf } = processIo()
+const { read, chunks, filesIn, isFile, isReadable, realPath, sizeOf } = processIo()
 
 /** For `runWith`. */
-export const REAL_FILES = { read, chunks, filesIn, isFile, realPath, sizeOf }
+export const REAL_FILES = { read, chunks, filesIn, isFile, isReadable, realPath, sizeOf }
 
 /** Returns the path of a new folder with these files. */
 export function folderWith(files: Readonly<Record<string, Uint8Array | string>>): string {

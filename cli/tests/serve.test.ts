@@ -66,6 +66,21 @@ describe('wirescope serve', () => {
       expect((await get(path)).status, path).toBe(404)
   })
 
+  it('says which file of a folder has gone, and sends an index without its last zeros', async () => {
+    const segment = file('live/orders-0/00000000000000000000.log')
+    const index = Buffer.alloc(3 << 20)
+      .fill(1, 0, 8)
+      .fill(2, 2e6, 2e6 + 8)
+    file('live/orders-0/00000000000000000000.index', index)
+    const { get } = await serve([dirname(segment)])
+    rmSync(segment)
+    const [gone, sent] = [await get('/live/files/0'), await get('/live/files/1')]
+    expect([gone.status, await gone.text()]).toEqual([410, 'there is no such file'])
+    const zeros = Buffer.alloc(Number(sent.headers.get('x-wirescope-zeros')))
+    expect(zeros.length).toBeGreaterThan(1e6)
+    expect(index.equals(Buffer.concat([Buffer.from(await sent.arrayBuffer()), zeros]))).toBe(true)
+  })
+
   it('keeps the folder of each log segment, which names its topic and partition', async () => {
     const names = ['orders-1/00000000000000000000.log', 'refunds-0/00000000000000000000.log']
     const [first] = names.map((name) => file(`logs/${name}`))

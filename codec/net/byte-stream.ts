@@ -12,6 +12,12 @@ export interface Connection {
   otherFolder?: OtherFolder | undefined
   /** @internal For a broker's file: its entry in `FrameList.logStarts`. */
   logStart?: number | undefined
+  /** @internal For a broker's file: its entry in `FrameList.folderNames`. */
+  folderName?: string | undefined
+  /** @internal For a broker's file: its entry in `FrameList.lostOffsets`. */
+  lostOffsets?: readonly number[]
+  /** @internal For a log segment: the offset after the last batch so far. */
+  endOffset?: number
   /** Connections are numbered by their first packet, like Wireshark's TCP streams. */
   readonly index: number
   /** `10.0.0.7:43122` for each side; empty if unknown. */

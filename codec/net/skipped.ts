@@ -30,6 +30,7 @@ const WORDING = {
   'damaged-line': ['line is truncated or malformed', 'lines are truncated or malformed'],
   'damaged-file': ['truncated or damaged part of a file', 'truncated or damaged parts of files'],
   'empty-file': ['empty file', 'empty files'],
+  'unreadable-file': ['file could not be read', 'files could not be read'],
   'retired-file': ['retired or unfinished file', 'retired or unfinished files'],
   'refused-file': ['file is unsupported or over a limit', 'files are unsupported or over a limit'],
 } as const satisfies Record<string, readonly [string, string]>
@@ -37,6 +38,7 @@ const WORDING = {
 export type SkippedReason = keyof typeof WORDING
 export type SkippedCounts = Partial<Record<SkippedReason, number>>
 
+/** Not `unreadable-file`: that files vanish is normal in a running broker's directory. */
 const LOSSES: readonly SkippedReason[] = ['unparsed-line', 'damaged-line', 'damaged-file', 'refused-file']
 
 /** Whether frames may have been lost because a part of the input is unreadable. */

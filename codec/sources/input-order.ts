@@ -4,6 +4,7 @@ import { FrameList } from '../conversation/frame-list.ts'
 import { inStoredOrder, storedKind } from './log/stored-files.ts'
 import type { PacketSink, SourceInput } from './source.ts'
 import { detectSource } from './sources.ts'
+import { ignoreUnreadable } from './unreadable-files.ts'
 
 export interface OrderedInputs<Input> {
   /** By the time of the first packet. Names are no guide: `tcpdump -W` overwrites files in a ring. */
@@ -24,7 +25,7 @@ export async function orderInputs<Input extends Pick<SourceInput, 'name' | 'path
   const pathOf = ({ name, path }: Input): string => path ?? name
   for (const input of inputs.filter((one) => storedKind(pathOf(one)) === undefined)) {
     const chunks = open(input)
-    const start = chunks && (await readStartTime({ name: input.name, chunks }))
+    const start = chunks && (await readStartTime({ name: input.name, chunks }).catch(ignoreUnreadable))
     if (start === undefined) others.push(input)
     else captures.push({ input, start })
   }
@@ -32,8 +33,11 @@ export async function orderInputs<Input extends Pick<SourceInput, 'name' | 'path
   // By its space, `orders-0 (1)` would come before `orders-0`, and take its name.
   const keyOf = (input: Input): string => pathOf(input).replace(/ (?=\(\d+\)[/\\])/g, 'z')
   const ranks = new Map(inStoredOrder(inputs.map(keyOf)).map((path, rank) => [path, rank]))
-  const rankOf = (input: Input): number => ranks.get(keyOf(input)) ?? -1
-  const stored = inputs.filter((input) => rankOf(input) >= 0).sort((a, b) => rankOf(a) - rankOf(b))
+  const stored = inputs
+    .map((input) => ({ input, rank: ranks.get(keyOf(input)) ?? -1 }))
+    .filter(({ rank }) => rank >= 0)
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ input }) => input)
   return { captures: captures.map(({ input }) => input), stored, others }
 }
 

@@ -7,6 +7,7 @@ import { captureForm } from './capture/capture-form.ts'
 import { peek } from './peek.ts'
 import type { ReadOptions, SourceInput } from './source.ts'
 import { InputSequence } from './sources.ts'
+import { readOrSkip } from './unreadable-files.ts'
 
 /** Enough to recognise a capture. */
 const HEAD_BYTES = 24
@@ -43,14 +44,16 @@ export function createLookAhead(
         onFrame?.(toRecordFrame(list, index, bytes, gaps))
       },
     })
-    let isWhole = true
+    const result = { list, isWhole: true }
     for await (const input of openInputs()) {
-      const start = onlyCaptures ? await peek(input.chunks, HEAD_BYTES) : undefined
-      isWhole = !start || Boolean(captureForm(start.head))
-      if (!isWhole) break
-      await sequence.read({ ...input, chunks: start?.chunks ?? input.chunks })
+      await readOrSkip(list, input, async () => {
+        const start = onlyCaptures ? await peek(input.chunks, HEAD_BYTES) : undefined
+        result.isWhole = !start || Boolean(captureForm(start.head))
+        if (result.isWhole) await sequence.read({ ...input, chunks: start?.chunks ?? input.chunks })
+      })
+      if (!result.isWhole) break
     }
     sequence.end()
-    return { list, isWhole }
+    return result
   }
 }

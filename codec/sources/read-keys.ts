@@ -10,6 +10,7 @@ import { PCAPNG } from './capture/pcapng.ts'
 import { peek } from './peek.ts'
 import { InputError, openContent } from './read-file.ts'
 import type { PacketSink, SourceInput, StoredInput } from './source.ts'
+import { ignoreUnreadable } from './unreadable-files.ts'
 
 const HEAD_BYTES = 1 << 16
 const MAX_KEY_LOG_LENGTH = 256 << 20
@@ -26,7 +27,7 @@ export async function readKeys(
     const { head, chunks } = await peek({ [Symbol.asyncIterator]: () => iterator }, HEAD_BYTES)
     if (captureForm(head) === 'pcapng') {
       // Secrets belong before their packets, where the reader finds them, but some programs append them.
-      keys.defer(() => readEmbeddedKeys({ name, chunks: open() }, keys, signal))
+      keys.defer(() => readEmbeddedKeys({ name, chunks: open() }, keys, signal).catch(ignoreUnreadable))
       return 'pcapng'
     }
     if (captureForm(head) || !isKeyLog(textInBytes(head.subarray(0, HEAD_BYTES)) ?? '')) return 'other'

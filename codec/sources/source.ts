@@ -126,6 +126,11 @@ export interface FileSource extends FrameSource, Partial<Pick<PacketFormat, 'rea
 export interface StoredInput {
   readonly name: string
   readonly size: number
+  /**
+   * Whether it was found in a folder. It is then skipped if it cannot be read. By default, that holds for all of several
+   * inputs if one is a broker's file.
+   */
+  readonly isInFolder?: boolean | undefined
   readonly read: (start: number, end: number) => Promise<Uint8Array>
   /** All bytes from the start, in chunks that take a few milliseconds each, because other work waits for each chunk. */
   readonly chunks: () => AsyncIterable<Uint8Array>

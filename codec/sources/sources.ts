@@ -49,7 +49,8 @@ export class InputSequence {
    */
   async read(input: SourceInput, onStart?: (source: FileSource, offset: number) => ReadOptions): Promise<FileSource> {
     const { sink, skipsIndexes = !sink } = this.#options
-    if (skipsIndexes && input.size !== undefined && isPreallocatedIndex(input.name)) {
+    // A browser gives a file that has gone the size 0.
+    if (skipsIndexes && input.size !== undefined && input.size > 0 && isPreallocatedIndex(input.name)) {
       this.end()
       onStart?.(STORED_FILE, 0)
       const index = listStoredFile(this.#list, input, input.size)

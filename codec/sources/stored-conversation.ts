@@ -10,6 +10,7 @@ import type { FileHead, FileSource, ReadOptions, StoredInput, StoredPart } from 
 import { InputSequence } from './sources.ts'
 import { FrameLister } from './text/frame-lister.ts'
 import { TEXT_SOURCE } from './text/text.ts'
+import { areOfBroker, countUnreadable, describeUnreadable, makeSkippable, readOrSkip } from './unreadable-files.ts'
 
 export type { StoredInput }
 
@@ -25,7 +26,11 @@ const MAX_RUN_GAP_BYTES = 1 << 18
 
 export class StoredConversation {
   readonly list = new FrameList()
+  /** @internal Called in place of `onRemark` when more files have turned out to be unreadable. */
+  onUnreadable: (() => void) | undefined
   readonly #parts: IndexedPart[] = []
+  #onRemark: ReadOptions['onRemark']
+  #reportedFiles = 0
 
   /** Lists the frames of one more input, which can still grow. A text has no sink: its frames are buffered. */
   add(input: StoredInput, options: Omit<ReadOptions, 'segments'> = {}): Promise<void> {
@@ -34,18 +39,22 @@ export class StoredConversation {
 
   /**
    * The same for several inputs. Consecutive captures are one capture, and progress counts through all inputs. Of a
-   * partition's files, those that Kafka would not load are left out, with a remark.
+   * partition's files, those that Kafka would not load are left out, with a remark. So is a folder's file that cannot be
+   * read, now or later.
    */
   async addAll(inputs: readonly StoredInput[], options: Omit<ReadOptions, 'segments'> = {}): Promise<void> {
+    this.#onRemark = options.onRemark
+    const isOfBroker = areOfBroker(inputs)
+    const files = inputs.map((input) => ((input.isInFolder ?? isOfBroker) ? makeSkippable(input) : input))
     const tls: Decryption | undefined = options.tls && { ...options.tls, indexes: new Map() }
     const sequence = new InputSequence(this.list, { ...options, tls })
     const live = new Set(
-      await selectLiveFiles(inputs, { list: this.list, onRemark: options.onRemark, open: (one) => one.chunks() }),
+      await selectLiveFiles(files, { list: this.list, onRemark: options.onRemark, open: (one) => one.chunks() }),
     )
     let before = 0
-    for (const input of inputs) {
-      if (live.has(input))
-        await sequence.read(
+    for (const input of files) {
+      const read = (): Promise<FileSource> =>
+        sequence.read(
           {
             name: input.name,
             size: input.size,
@@ -57,9 +66,12 @@ export class StoredConversation {
             onProgress: (bytes) => options.onProgress?.(before + bytes),
           }),
         )
+      if (live.has(input)) await readOrSkip(this.list, input, read)
+      options.signal?.throwIfAborted()
       before += input.size
     }
     sequence.end()
+    this.#reportUnreadable()
   }
 
   /** Lists all frames that were found already, as those of a paste, under the same indexes. */
@@ -103,7 +115,7 @@ export class StoredConversation {
     sink: FrameSink,
     { signal, skipsIndexes }: Pick<ReadOptions, 'signal' | 'skipsIndexes'>,
   ): Promise<void> {
-    for (const [i, { files, buffered, firstFrame, tls }] of this.#parts.entries()) {
+    for (const [i, { source, files, buffered, firstFrame, tls }] of this.#parts.entries()) {
       for (const [frame, { bytes, gaps }] of buffered) sink(frame, bytes, gaps)
       if (buffered.size > 0) continue
       // A signal can have ended the first reading early.
@@ -123,10 +135,18 @@ export class StoredConversation {
           if (index < count) sink(firstFrame + index, bytes, gaps)
         },
       })
-      for (const { input } of files)
-        if (again.length < count) await sequence.read({ name: input.name, size: input.size, chunks: chunksOf(input) })
+      for (const { input } of files) {
+        if (again.length >= count) break
+        const read = (): Promise<FileSource> =>
+          sequence.read({ name: input.name, size: input.size, chunks: chunksOf(input) })
+        // The frames of a capture's later files would get the indexes of the missing ones.
+        await (input === files.at(-1)!.input ? readOrSkip(this.list, input, read, again) : read())
+      }
       sequence.end()
+      if (source.readPackets && again.length < count)
+        this.list.seams.push({ from: this.list.time(firstFrame + again.length), to: Infinity })
     }
+    this.#reportUnreadable()
   }
 
   /** Reads the bytes of frames again, in the order in which the inputs have them. */
@@ -137,7 +157,11 @@ export class StoredConversation {
       signal?.throwIfAborted()
       if (run.length === 0) return
       const part = this.#partOf(run[0]!)
-      await part.source.reread(part, list, run, sink)
+      try {
+        await part.source.reread(part, list, run, sink)
+      } catch (error) {
+        countUnreadable(list, error)
+      }
       run = []
     }
     const partOf = (frame: number): number => this.#partOf(frame).firstFrame
@@ -152,6 +176,7 @@ export class StoredConversation {
       run.push(frame)
     }
     await readRun()
+    this.#reportUnreadable()
   }
 
   /** @internal Like `readFrames`, but in any order, and without most of the zeros that end an index. */
@@ -160,14 +185,31 @@ export class StoredConversation {
     for (const frame of frames) {
       signal.throwIfAborted()
       const file = isWholeFile(this.list, frame) ? this.#partOf(frame).files[0]?.input : undefined
-      if (file && isPreallocatedIndex(file.name)) sink(frame, await readIndexEntries(file), [])
+      if (file && isPreallocatedIndex(file.name))
+        await readOrSkip(this.list, file, async () => sink(frame, await readIndexEntries(file), []))
       else others.push(frame)
     }
     await this.readFrames(others, sink, signal)
   }
 
+  #reportUnreadable(): void {
+    const { unreadableFiles } = this.list
+    if (unreadableFiles.size === this.#reportedFiles) return
+    const added = [...unreadableFiles].slice(this.#reportedFiles)
+    this.#reportedFiles = unreadableFiles.size
+    if (this.onUnreadable) this.onUnreadable()
+    else for (const note of describeUnreadable(added)) this.#onRemark?.(note)
+  }
+
+  /** A binary search, because each of a broker's files is a part. */
   #partOf(frame: number): IndexedPart {
     const connection = this.list.connection(frame)
-    return this.#parts.findLast(({ firstConnection }) => firstConnection <= connection)!
+    let low = 0
+    for (let high = this.#parts.length - 1; low < high;) {
+      const middle = (low + high + 1) >> 1
+      if (this.#parts[middle]!.firstConnection <= connection) low = middle
+      else high = middle - 1
+    }
+    return this.#parts[low]!
   }
 }

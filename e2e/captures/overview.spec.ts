@@ -5,6 +5,7 @@ import { encodeBatch, pcapFile, exchanges as heartbeats, scripted, toPackets } f
 import { findings as violations } from '../support/axe.ts'
 import { captureBytes, exchanges, frame, selected, startDrop } from '../support/conversation.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
+import { dropFolder } from '../support/drop-folder.mjs'
 
 test('a log segment begins with its offset strip, whose folds and cells open by keyboard', async ({ page }) => {
   const batches = Array.from({ length: 500 }, (_, i) =>
@@ -136,15 +137,7 @@ freshTest(
     for (const [name, content] of Object.entries(files)) writeFileSync(`${folder}/${name}`, content)
     await page.goto('?capture=first-steps')
     await expect(page.getByRole('heading', { name: 'No findings', exact: true })).toBeVisible()
-    // A DataTransfer made by a script cannot hold a folder.
-    const session = await page.context().newCDPSession(page)
-    for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
-      await session.send('Input.dispatchDragEvent', {
-        type,
-        x: 400,
-        y: 400,
-        data: { items: [], files: [folder], dragOperationsMask: 1 },
-      })
+    await dropFolder(page, folder)
     await expect(page.getByText('1 client · 1 broker · 1 connection')).toBeVisible()
     await expect(page.getByRole('row', { name: /^app 2 / })).toBeVisible()
     await page.getByText('1 empty file').click()

@@ -1,4 +1,4 @@
-/** A copy of a running broker's log directory has the records that a consumer gets, in the CLI and on the site. */
+/** A running broker's log directory has the records that a consumer gets, in the CLI and on the site. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
@@ -6,10 +6,11 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { ConversationReader } from '../../app/workers/conversation/conversation-reader.ts'
 import type { ConversationState } from '../../app/workers/conversation/types.ts'
 import { listFolder } from '../../cli/process/folders.mjs'
+import type { Io } from '../../cli/process/io.ts'
 import { runWith } from '../../cli/testing/fake-io.ts'
 import { requestOf } from '../../cli/testing/scripted-broker.ts'
 import { folderWith, REAL_FILES } from '../../cli/testing/temporary-folder.ts'
-import type { StructValue } from '../../codec/index.ts'
+import type { StructValue, Summary } from '../../codec/index.ts'
 import type { RecordLine } from '../../codec/output/writers/line-types.ts'
 import { type Kafka, startKafka } from '../../scripts/kafka/brokers.mjs'
 import { start } from '../../scripts/kafka/sessions.mjs'
@@ -25,6 +26,7 @@ beforeAll(async () => {
       'auto.create.topics.enable': 'false',
       'log.cleaner.enable': 'true',
       'log.cleaner.backoff.ms': 100,
+      'log.retention.check.interval.ms': 1000,
       'log.initial.task.delay.ms': 100,
       'log.flush.start.offset.checkpoint.interval.ms': 100,
       'log.segment.delete.delay.ms': 3_600_000,
@@ -127,4 +129,39 @@ it('agrees after a topic was created again', { timeout: TIMEOUT_MS }, async () =
   const { records, notes } = await readCopy('orders')
   expect(records).toEqual(await consume('orders'))
   expect(notes).toMatch(/^Left out .*orders-0\.\w+-delete/)
+})
+
+it('reads the directory itself, while a producer writes and retention deletes', { timeout: TIMEOUT_MS }, async () => {
+  await createTopic('clicks', { 'retention.ms': '2000', 'segment.ms': '500' })
+  await createTopic('zones')
+  await kcat('zones', '-P', 'north\n').done
+  const input = new PassThrough()
+  const producer = kcat('clicks', '-P', input)
+  const timer = setInterval(() => input.write(`${'click'.repeat(250)}\n`), 100)
+  /** Lets retention win the race for the first segment that the command has listed. */
+  function run(...args: string[]) {
+    let expired: string | undefined
+    const chunks: Io['chunks'] = async function* (name = '', mayReuse) {
+      if (/clicks-0.\d+\.log$/.test(name)) expired ??= name
+      if (name === expired) await expect.poll(() => existsSync(name)).toBe(false)
+      yield* REAL_FILES.chunks(name, mayReuse)
+    }
+    return runWith([...args, inLogDirectory()], '', { ...REAL_FILES, chunks })
+  }
+  try {
+    const [records, summary] = [await run('records'), await run('summary', '-f', 'json')]
+    for (const { status, notes } of [records, summary]) {
+      expect(notes).toMatch(/^Could not read .*clicks-0.\d+\.log.*: there is no such file/m)
+      // A read can catch the broker inside a write.
+      expect(status).toBe(notes.includes('it ends inside the batch') ? 1 : 0)
+    }
+    expect(records.out).toMatch(/zones-0.*north/)
+    const { coverage, findings, partitions } = JSON.parse(summary.out) as Summary
+    expect(coverage.skipped['unreadable-file']).toBeGreaterThan(0)
+    expect([findings, partitions.at(-1)]).toMatchObject([[], { topic: 'zones', records: 1 }])
+  } finally {
+    clearInterval(timer)
+    input.end()
+    await producer.done
+  }
 })

@@ -21,16 +21,17 @@ async function readStoredFiles(document: string): Promise<readonly File[] | unde
 
 export const rememberFiles = (document: string, files: readonly File[]): void => void opened.set(document, files)
 
-/** Stores the files of a document once they are fully analysed, unless they hold passwords, tokens or TLS keys. */
+/** Stores the files of a document once all are read and analysed, unless they hold passwords, tokens or TLS keys. */
 export function storeFiles(
   document: string,
-  { name, size, exchanges, hasSecrets, hasKeys, phase, log }: ConversationState,
+  { name, size, exchanges, hasSecrets, hasKeys, phase, log, coverage }: ConversationState,
 ): void {
   const files = opened.get(document)
   if (
     !files ||
     phase !== 'done' ||
     hasSecrets ||
+    'unreadable-file' in coverage.skipped ||
     hasKeys === true ||
     size > MAX_DOCUMENT_BYTES ||
     bundledFiles.has(files)

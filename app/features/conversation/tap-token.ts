@@ -6,6 +6,8 @@ import { currentUrl, replaceUrl } from '../../routing/browser-history.ts'
 import { rootUrl } from '../../routing/root-url.ts'
 
 const KEY = 'wirescope.tap'
+/** The status for a file of a served folder that cannot be read. The body is the reason. */
+export const GONE = 410
 let known = ''
 
 export function readTapToken(): string {
@@ -29,6 +31,7 @@ export async function fetchFromCli(route: string, init: RequestInit = {}): Promi
   if (response?.status === 403)
     throw new Error('The token is missing or from an earlier run. Open the full URL that wirescope serve printed.')
   if (response?.status === 500) throw new Error((await response.text()).replace(/\.?$/, '.'))
+  if (response?.status === GONE) return response
   if (!response?.ok) throw new Error('wirescope serve is not running here. Start it, and open the URL that it prints.')
   return response
 }

@@ -22,6 +22,7 @@ import { keyLogStore } from '../conversation/conversation-store.ts'
 import type { openFiles } from '../conversation/open-files.ts'
 import { acceptSchemaFiles } from '../schemas/accept-schema-files.ts'
 import type { PasteState } from './paste-store.ts'
+import { CHANGED_FILE, createStandIn, isInFolder, isReadError, isStandIn } from '../../workers/unreadable-file.ts'
 
 /** Larger files are refused, except those that are streamed as conversations. */
 const MAX_FILE_BYTES = 64 << 20
@@ -45,20 +46,25 @@ const isInLogDirectory = ({ name }: File): boolean => name.includes('/') && stor
 export async function acceptFiles(from: readonly File[], open: typeof openFiles, box: FileTarget): Promise<boolean> {
   try {
     const files: File[] = []
-    for (const file of from.filter((one) => !isInLogDirectory(one))) {
-      const content = await decompress(file)
-      if (content && !(await acceptKeyLog(content))) files.push(content)
-    }
+    for (const file of from.filter((one) => !isInLogDirectory(one)))
+      try {
+        const content = await decompress(file)
+        if (content && !(await acceptKeyLog(content))) files.push(content)
+      } catch (error) {
+        if (!(error instanceof DOMException && isInFolder(file))) throw error
+        files.push(createStandIn(file.name))
+      }
     const others = await acceptSchemaFiles(files)
     const rest = [...from.filter(isInLogDirectory), ...others]
     // Other files in a folder of schemas, such as a README, must not replace what is open.
-    const isInFolder = others.length < files.length && rest.every(({ name }) => name.includes('/'))
-    if (!isInFolder || (await Promise.all(rest.map(isConversation))).includes(true))
+    const isSchemaFolder = others.length < files.length && rest.every(({ name }) => name.includes('/'))
+    if (!isSchemaFolder || (await Promise.all(rest.map(isConversation))).includes(true))
       return await openOrPaste(rest, open, box)
     if (rest.length > 0) say(`Added the schemas, and skipped ${plural(rest.length, 'other file')}`)
     return false
   } catch (error) {
-    if (error instanceof InputError || error instanceof DOMException) warn(`${from[0]!.name}: ${error.message}`)
+    if (isReadError(error)) warn(`${from[0]!.name}: ${CHANGED_FILE}.`)
+    else if (error instanceof InputError || error instanceof DOMException) warn(`${from[0]!.name}: ${error.message}`)
     else if (!(error instanceof Stopped)) throw error
     return false
   }
@@ -91,9 +97,11 @@ async function openOrPaste(
     warn(`${file.name} is empty.`)
     return false
   }
-  if (files.length > 1 || (await isConversation(file))) {
+  if (files.length > 1 || isStandIn(file) || (await isConversation(file))) {
     viewStore.getState().openDialog(null)
-    open(files, TOOL_OUTPUT.test(textInBytes(await readHead(file)) ?? '') ? 'records' : undefined)
+    // The reader reports a file that cannot be read.
+    const text = await readHead(file).then(textInBytes, () => undefined)
+    open(files, TOOL_OUTPUT.test(text ?? '') ? 'records' : undefined)
     return false
   }
   if (file.size > MAX_FILE_BYTES) {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { messageStore } from '../../ui/messages.ts'
 import { listFolders } from './dropped-folders.ts'
+import { isStandIn } from '../../workers/unreadable-file.ts'
 
 /** A folder of 250 files, as a browser hands it over. */
 function folderOf(onFile: () => void) {
@@ -26,4 +27,14 @@ it('shows progress until a large folder is listed', async () => {
 
 it('opens nothing after Cancel', async () => {
   expect(await listFolders([folderOf(() => findProgress()!.actions[0]!.run())])).toBeUndefined()
+})
+
+it('lists the other files if one has gone', async () => {
+  let count = 0
+  const files = await listFolders([
+    folderOf(() => {
+      if (count++ === 7) throw new DOMException('', 'NotFoundError')
+    }),
+  ])
+  expect([files!.length, files!.filter(isStandIn).map(({ name }) => name)]).toEqual([250, ['data/7.log']])
 })

@@ -1,6 +1,7 @@
 /** Lists the files of dropped folders. A broker's log directory has thousands, so it shows progress. */
 import { isInPartitionFolder } from '../../../codec/index.ts'
 import { showProgress } from '../../ui/messages.ts'
+import { createStandIn } from '../../workers/unreadable-file.ts'
 
 /** More at once would keep the page from drawing. */
 const ENTRIES_AT_ONCE = 100
@@ -11,6 +12,12 @@ export async function listFolders(dropped: readonly FileSystemEntry[]): Promise<
   const entries = [...dropped]
   const files: File[] = []
   let progress: ReturnType<typeof showProgress> | undefined
+  const listOrSkip = (folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> =>
+    readFolder(folder).catch((error: unknown) => {
+      if (dropped.includes(folder)) throw error
+      files.push(createStandIn(folder.fullPath.slice(1)))
+      return []
+    })
   try {
     for (let done = 0; done < entries.length && !stop.signal.aborted;) {
       if (entries.length > ENTRIES_AT_ONCE) progress ??= showProgress(`Listing ${dropped[0]!.name}`, () => stop.abort())
@@ -18,7 +25,7 @@ export async function listFolders(dropped: readonly FileSystemEntry[]): Promise<
       const next = entries.slice(done, done + ENTRIES_AT_ONCE)
       const folders = next.filter((entry): entry is FileSystemDirectoryEntry => entry.isDirectory)
       const others = next.filter((entry): entry is FileSystemFileEntry => !entry.isDirectory)
-      for (const entry of (await Promise.all(folders.map(readFolder))).flat()) entries.push(entry)
+      for (const entry of (await Promise.all(folders.map(listOrSkip))).flat()) entries.push(entry)
       files.push(...(await Promise.all(others.map(openFile))))
       done += next.length
     }
@@ -47,6 +54,13 @@ async function readFolder(folder: FileSystemDirectoryEntry): Promise<FileSystemE
  * partition.
  */
 async function openFile(entry: FileSystemFileEntry): Promise<File> {
-  const file = await new Promise<File>((resolve, reject) => entry.file(resolve, reject))
-  return new File([file], entry.fullPath.slice(1))
+  const path = entry.fullPath.slice(1)
+  try {
+    const file = await new Promise<File>((resolve, reject) => entry.file(resolve, reject))
+    // A file that has gone has the size 0, and under its new name it would pass for empty.
+    if (file.size === 0) await file.arrayBuffer()
+    return new File([file], path)
+  } catch {
+    return createStandIn(path)
+  }
 }

@@ -15,6 +15,7 @@ import { schemaStore } from '../../document/schema-store.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
 import { addAndReport } from './accept-schemas.ts'
+import { isStandIn } from '../../workers/unreadable-file.ts'
 
 const HEAD_BYTES = 1 << 14
 const CHUNK_BYTES = 1 << 20
@@ -22,17 +23,19 @@ const CHUNK_BYTES = 1 << 20
 const pathOf = (file: File): string => file.webkitRelativePath || file.name
 
 async function isSchemaFile(file: File): Promise<boolean> {
+  if (isStandIn(file)) return false
   if (/\.(?:avsc|avdl|proto|schema\.json)$|(?:^|\/)ids\.json$/i.test(file.name)) return true
   return looksLikeSchema(textInBytes(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer())) ?? '')
 }
 
 /** Adds the schemas, and returns the other files. */
 export async function acceptSchemaFiles(files: readonly File[]): Promise<File[]> {
-  const marks = await Promise.all(files.map(isSchemaFile))
+  // A file that cannot be read is reported with the other files.
+  const marks = await Promise.all(files.map((file) => isSchemaFile(file).catch(() => false)))
   if (!marks.includes(true)) return [...files]
   // In a folder with any schema, every JSON file counts as a schema file.
   const isSchema = (file: File, i: number): boolean =>
-    marks[i]! || (pathOf(file).includes('/') && isSchemaFileName(file.name))
+    marks[i]! || (pathOf(file).includes('/') && !isStandIn(file) && isSchemaFileName(file.name))
   await addSchemaFiles(files.filter(isSchema))
   return files.filter((file, i) => !isSchema(file, i))
 }

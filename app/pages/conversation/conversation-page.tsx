@@ -9,10 +9,9 @@ import { storedDocuments } from '../../features/recent/site-storage.ts'
 import { pasteStore } from '../../features/paste/paste-store.ts'
 import { acceptInput } from '../../features/paste/accept-input.ts'
 import type { Visit } from '../../routing/router.ts'
-import { givenTopicNames } from '../../features/conversation/given-topic-names.ts'
 import { rememberFiles } from '../../features/conversation/stored-files.ts'
-import { fetchFromCli } from '../../features/conversation/tap-token.ts'
 import { PastePage } from './paste/paste-page.tsx'
+import { fetchFiles } from './served-files.ts'
 import '../../features/paste/paste-box.css'
 import '../../viewer/diagnosis/diagnosis-panel.css'
 import './conversation-page.css'
@@ -23,10 +22,7 @@ interface ServedView {
   readonly visit: Visit
 }
 
-const ERRORS = {
-  transfer: 'The transfer stopped, or the browser has no room for the file. Reload, or drop the file on this page.',
-  size: 'The file is empty or too large for the page. Try wirescope frames.',
-}
+const NO_FILE = 'The file is empty or too large for the page. Try wirescope frames.'
 
 /** The kind of page that each document was opened in, so that Back and Forward do not fetch the files again. */
 const opened = new Map<string, ServedView['kind']>()
@@ -41,26 +37,13 @@ async function openServedFiles(visit: Visit, signal: AbortSignal): Promise<Serve
     opened.set(document, 'capture')
   })
   if (opened.has(document)) return { kind: 'capture', visit }
-  if (!isPaste) throw new Error(ERRORS.size)
+  if (!isPaste) throw new Error(NO_FILE)
   await pasteStore.getState().settled()
   // A reload restores the stored document with its edits. A dump with secrets is never stored, so it starts anew.
   const isReturn = visit.isReturn && (await storedDocuments.read(document)) !== undefined
   signal.throwIfAborted()
   opened.set(document, 'paste')
   return { kind: 'paste', visit: { ...visit, isReturn, handover: { hasPaste: true } } }
-}
-
-async function fetchFiles(signal: AbortSignal): Promise<File[]> {
-  const get = async (path: string): Promise<Blob> => {
-    const response = await fetchFromCli(path, { signal })
-    return response.blob().catch(() => Promise.reject(new Error(ERRORS.transfer)))
-  }
-  const names = JSON.parse(await (await get('files')).text()) as string[]
-  const topicNames = new Map(JSON.parse(await (await get('topic-names')).text()) as [string, string][])
-  const files: File[] = []
-  for (const [index, name] of names.entries()) files.push(new File([await get(`files/${index}`)], name))
-  for (const file of files) givenTopicNames.set(file, topicNames)
-  return files
 }
 
 export default function ConversationPage(props: { readonly visit: Visit }) {

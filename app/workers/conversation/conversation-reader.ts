@@ -38,7 +38,7 @@ import type { Loader, LoaderContext } from './loader.ts'
 import { RecordList } from './record-list.ts'
 import { SequenceRun } from './sequence-run.ts'
 import { ShownList } from './shown-list.ts'
-import { pause } from './time-slices.ts'
+import { nextAfter, pause } from './time-slices.ts'
 import type {
   ConversationReply,
   ConversationState,
@@ -49,6 +49,7 @@ import type {
   SentRows,
 } from './types.ts'
 import { VisibleRows } from './visible-rows.ts'
+import { describeReadError, describeSkipped } from './stored-inputs.ts'
 
 const PROGRESS_INTERVAL_MS = 100
 /** Without a filter, the search adds no rows, and each report costs it time. */
@@ -91,6 +92,7 @@ export class ConversationReader {
     this.#emit = emit
     this.#stored.list.omissions = new Map()
     const progress = (atOnce?: boolean): void => this.#progress(atOnce)
+    this.#stored.onUnreadable = () => progress(true)
     const common = { stored: this.#stored, analysis: this.#analysis, onFailure: this.#failed }
     this.#shown = new ShownList({
       ...common,
@@ -257,13 +259,15 @@ export class ConversationReader {
     const attempts = all.failures > 0 && !isSingle ? list.connections : []
     const failures = attempts.filter(({ failure }) => failure !== undefined)
     const saved = new FactReader(list, new TopicIndex())
+    const onWarning = (warning: string): void => this.#emit({ warning })
+    const end = all.lastFrame + 1
     const blob = await exportFrames(
       this.#stored,
-      { format, showSecrets, saved, end: all.lastFrame + 1, factsOf: (index) => this.#analysis.factsOf(index) },
+      { format, showSecrets, saved, end, onWarning, factsOf: (index) => this.#analysis.factsOf(index) },
       exchanges.flatMap((first) => framesOf(list, first)).filter((index) => list.kind(index) !== 'other-bytes'),
       rows.failures > 0 ? failures : selectDuring(list, exchanges, failures),
     )
-    for (const warning of describeLostTopicNames(this.#analysis.topics, saved.topics)) this.#emit({ warning })
+    for (const warning of describeLostTopicNames(this.#analysis.topics, saved.topics)) onWarning(warning)
     return blob
   }
 
@@ -280,11 +284,10 @@ export class ConversationReader {
   }
 
   /** Reports a read error. What was read before it can still be used. */
-  readonly #failed = (error: unknown): void =>
-    this.#remark(
-      `The file cannot be read any more (${error instanceof Error ? error.message : String(error)}). ` +
-        'If it was changed or moved after it was opened, open it again.',
-    )
+  readonly #failed = (error: unknown): void => {
+    this.#remark(describeReadError(error))
+    this.#emit({ state: this.#state(), ...this.#sentRows() })
+  }
 
   /** Reports the state to the page, at most once per interval unless `atOnce` is set. */
   #progress(atOnce = false): void {
@@ -333,7 +336,7 @@ export class ConversationReader {
       connections: all.connections.size,
       ...this.#participants.count(all.connections),
       duration: list.hasTimes ? list.endTime : undefined,
-      remarks: this.#overview.withoutExplained(this.#remarks),
+      remarks: [...describeSkipped(list), ...this.#overview.withoutExplained(this.#remarks)],
       coverage: measureCoverage(list),
       hasSecrets: isSecret,
       unnamedTopics: [...this.#analysis.topics.unnamed],
@@ -399,8 +402,3 @@ export class ConversationReader {
     return rows.firstFrames(view.from, to).filter((first) => !this.#analysis.hasFacts(first))
   }
 }
-
-/**
- * The earliest time to repeat a task that began at `start` and has just ended, so that it takes about 3 % of the time.
- */
-const nextAfter = (start: number): number => performance.now() + 30 * (performance.now() - start)

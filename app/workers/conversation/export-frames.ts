@@ -13,6 +13,7 @@ import {
   type StoredConversation,
 } from '../../../codec/index.ts'
 import type { ExportForm } from './types.ts'
+import { CHANGED_FILE, NOT_SAVED } from '../unreadable-file.ts'
 
 /** How many frames are read at once, before they are written. */
 const BATCH_SIZE = 2000
@@ -42,6 +43,7 @@ export async function exportFrames(
     /** The frames before this one were there to choose from. Those that are not written make the file a part. */
     readonly end: number
     readonly factsOf: (frame: number) => FrameFacts | undefined
+    readonly onWarning: (text: string) => void
   },
   frames: readonly number[],
   failures: readonly Connection[],
@@ -56,6 +58,7 @@ export async function exportFrames(
   const lastFrames = new Map<number, number>()
   for (const index of wanted) lastFrames.set(list.connection(index), index)
   let next = list.first
+  let written = 0
   const omitBefore = (end: number): void => {
     for (next = Math.max(next, list.first); next < Math.min(end, options.end); next++) {
       const first = next
@@ -71,15 +74,20 @@ export async function exportFrames(
     const found = new Map<number, readonly [Uint8Array, readonly Gap[]]>()
     await stored.readFrames(batch, (index, bytes, gaps) => found.set(index, [bytes.slice(), gaps]))
     for (const index of batch) {
-      omitBefore(index)
       const frame = found.get(index)
       if (frame) {
+        written++
+        omitBefore(index)
         writer.take(index, ...frame)
         options.saved.learn(toRecordFrame(list, index, ...frame))
       }
       if (lastFrames.get(list.connection(index)) === index) writer.close(list.connections[list.connection(index)]!)
     }
     flush()
+  }
+  if (written < wanted.length && list.unreadableFiles.size > 0) {
+    if (written === 0) throw new Error(NOT_SAVED)
+    options.onWarning(`Only a part was saved, because ${CHANGED_FILE}.`)
   }
   omitBefore(options.end)
   for (const connection of failures) writer.attempt(connection)

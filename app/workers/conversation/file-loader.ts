@@ -8,9 +8,11 @@ import {
   orderInputs,
   readKeys,
   storedKind,
+  ignoreUnreadable,
+  type StoredInput,
 } from '../../../codec/index.ts'
 import { NO_CODECS, type Loader, type LoaderContext, type LoaderState } from './loader.ts'
-import { storedFile } from './time-slices.ts'
+import { storedFile, storedFiles } from './stored-inputs.ts'
 import type { ConversationState } from './types.ts'
 
 const MAGIC_BYTES = 4
@@ -73,10 +75,11 @@ export class FileLoader implements Loader {
     shown.rebuild()
     progress(true)
     const search: FrameSink = (index, bytes, gaps) => {
+      analysis.skipTo(index)
       analysis.search(index, bytes, gaps)
       if ((index & 255) === 0) progress()
     }
-    await stored.readAgain(search, { skipsIndexes: true }).catch(onFailure)
+    await stored.readAgain(search, { skipsIndexes: true }).then(() => analysis.skipTo(stored.list.length), onFailure)
     analysis.drainCompleted()
     this.#phase = this.#stop.signal.aborted ? 'stopped' : 'done'
     shown.rebuild()
@@ -93,7 +96,7 @@ export class FileLoader implements Loader {
     const { stored, shown, remark, onFailure, progress } = this.#parts
     const { signal } = this.#stop
     try {
-      const inputs = this.#files.map(storedFile)
+      const inputs = storedFiles(this.#files)
       const {
         captures,
         stored: logs,
@@ -101,7 +104,7 @@ export class FileLoader implements Loader {
       } = await orderInputs(inputs, (input) => (inputs.length > 1 ? input.chunks() : undefined))
       await stored.addAll([...captures, ...logs, ...others], {
         signal,
-        tls: await this.#prepareDecryption(keyLogs),
+        tls: await this.#prepareDecryption(keyLogs.map(storedFile), inputs),
         onSecrets: () => (this.#hasKeys = true),
         onRemark: remark,
         onClose: this.#parts.analysis.addClose,
@@ -121,14 +124,18 @@ export class FileLoader implements Loader {
    * Reads the key logs, and loads the ciphers if there may be keys. The newest key log comes first, so that it replaces
    * a damaged one.
    */
-  async #prepareDecryption(keyLogs: readonly File[]): Promise<Decryption | undefined> {
+  async #prepareDecryption(
+    keyLogs: readonly StoredInput[],
+    inputs: readonly StoredInput[],
+  ): Promise<Decryption | undefined> {
     const { remark } = this.#parts
     const keys = new KeyLog()
     let mayHaveKeys = false
-    for (const file of [...keyLogs.toReversed(), ...this.#files]) {
-      const { name, read, chunks } = storedFile(file)
-      if (storedKind(name) || captureForm(await read(0, MAGIC_BYTES)) === 'pcap') continue
-      const kind = await readKeys({ name, chunks }, keys, remark, this.#stop.signal)
+    for (const file of [...keyLogs.toReversed(), ...inputs]) {
+      if (storedKind(file.name)) continue
+      const head = await file.read(0, MAGIC_BYTES).catch(ignoreUnreadable)
+      if (!head || captureForm(head) === 'pcap') continue
+      const kind = (await readKeys(file, keys, remark, this.#stop.signal).catch(ignoreUnreadable)) ?? 'other'
       // A large pcapng can bring secrets at any point, and reading cannot wait for the ciphers then.
       mayHaveKeys ||= kind !== 'other'
       this.#hasKeys ||= kind === 'key-log' && !keyLogs.includes(file)

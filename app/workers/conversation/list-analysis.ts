@@ -57,6 +57,12 @@ export class ListAnalysis extends ConversationAnalysis {
     this.records.learnPrefixes(frame)
   }
 
+  /** Passes over the frames of files that have become unreadable since they were listed. */
+  skipTo(frame: number): void {
+    for (let index = this.searched; index < frame; index++)
+      this.search(index, new Uint8Array(0), [{ at: 0, length: this.list.size(index) }])
+  }
+
   override dropBefore(frame: number): void {
     this.records.dropBefore(frame)
     super.dropBefore(frame)

@@ -5,7 +5,8 @@ import { ConversationReader } from './conversation-reader.ts'
 import { ListAnalysis } from './list-analysis.ts'
 import { OverviewRun } from './overview-run.ts'
 import { ShownList } from './shown-list.ts'
-import { pause, storedFile } from './time-slices.ts'
+import { pause } from './time-slices.ts'
+import { storedFile } from './stored-inputs.ts'
 
 const sample = (name: string): File =>
   new File([readFileSync(new URL(`../../../public/captures/samples/${name}`, import.meta.url))], name)

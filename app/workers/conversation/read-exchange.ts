@@ -17,6 +17,7 @@ import {
 import type { FoundFrame } from '../paste-types.ts'
 import type { ReadExchange } from './types.ts'
 import type { VisibleRows } from './visible-rows.ts'
+import { CHANGED_FILE } from '../unreadable-file.ts'
 
 /** Reads the exchange that has `frame` as its request or response; null if the list has no such frame. */
 export async function readExchange(
@@ -42,6 +43,7 @@ export async function readExchange(
       topics: { names, partitionCounts, partition, precedents },
     })
   })
+  if (found.size === 0 && list.unreadableFiles.size > 0) throw new Error(`${CHANGED_FILE}.`)
   const { request, response } = sidesOf(list, first)
   const [requestFrame, responseFrame] = [found.get(request), found.get(response)]
   const { client, broker } = endpointsOf(list.connections[list.connection(first)]!)

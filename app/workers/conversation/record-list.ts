@@ -22,6 +22,7 @@ import {
 import type { ListAnalysis } from './list-analysis.ts'
 import type { LoaderState } from './loader.ts'
 import { type OptionalColumn, RecordRun } from './record-run.ts'
+import { NOT_SAVED } from '../unreadable-file.ts'
 
 export interface RecordsState {
   /** Identifies the current listing. It changes with each filter. */
@@ -177,7 +178,7 @@ export class RecordList {
 
   async rows(from: number, to: number): Promise<RecordRow[]> {
     const rows: RecordRow[] = []
-    await this.#run?.forEach(from, to, (...found) => rows.push(this.#toRow(...found)))
+    await this.#forEach(from, to, (...found) => rows.push(this.#toRow(...found)))
     return rows
   }
 
@@ -187,9 +188,20 @@ export class RecordList {
   async export(run: number, from: number, to: number, format: RecordFormat, isFirst: boolean): Promise<Blob> {
     if (run !== this.#runs) throw new Error('The filter changed while the records were being saved. Save them again.')
     const writer = new RecordWriter(format, isFirst)
-    await this.#run?.forEach(from, to, (record) => writer.write(record, this.#origins.of(record.batch.frame)))
+    const isWhole = await this.#forEach(from, to, (record) =>
+      writer.write(record, this.#origins.of(record.batch.frame)),
+    )
+    if (!isWhole) throw new Error(NOT_SAVED)
     // Without a BOM, Excel reads CSV in the system's legacy encoding.
     return new Blob([format === 'csv' && isFirst ? '\ufeff' : '', writer.output()])
+  }
+
+  /** False if the file of some rows cannot be read any more. The records are then listed again, without it. */
+  async #forEach(...args: Parameters<RecordRun['forEach']>): Promise<boolean> {
+    const run = this.#run
+    const isWhole = (await run?.forEach(...args)) !== false || this.parts.stored.list.unreadableFiles.size === 0
+    if (!isWhole && run === this.#run) this.restart()
+    return isWhole
   }
 
   #isWanted(): boolean {

@@ -77,12 +77,12 @@ export class RecordRun extends StoppableRun {
       }
   }
 
-  /** Calls `visit` for the rows from `from` to before `to` that are still there. */
+  /** Calls `visit` for the rows from `from` to before `to` that are still there. Resolves to whether all were read. */
   async forEach(
     from: number,
     to: number,
     visit: (record: ListedRecord, row: number, exchange: number, ordinal: number) => void,
-  ): Promise<void> {
+  ): Promise<boolean> {
     const wanted = new Map<number, Map<number, number>>()
     for (let row = Math.max(from, this.dropped); row < Math.min(to, this.dropped + this.count); row++) {
       const exchange = this.#exchanges.at(row - this.dropped)
@@ -101,6 +101,7 @@ export class RecordRun extends StoppableRun {
           if (rows.delete(ordinal++) && rows.size === 0) break
         }
       }
+    return [...wanted.values()].every(({ size }) => size === 0)
   }
 
   /** The position of a record, by default the exchange's first listed one, among the rows that are still there. */

@@ -131,3 +131,15 @@ it('names an archive in a folder, and reads one that is a value', async () => {
   expect([status, out.match(/offset=\d/g)]).toEqual([0, ['offset=0']])
   expect(notes).toContain('old.tar: The file is a tar archive. Extract it first.')
 })
+
+it.each([1, 3, 500])('names the folder of each record, if a partition has %i', { tags: 'slow' }, async (count) => {
+  const brokers = Array.from({ length: count }, (_, i) => `b${i}`)
+  const replicas = Object.fromEntries(brokers.map((name) => [`${name}/paid-0/${ZERO}.log`, PAID]))
+  const { out } = await run(
+    'records',
+    folderWith({ ...replicas, [`b0/paid-1/${ZERO}.log`]: PAID }),
+    '--filter',
+    'offset:0',
+  )
+  expect(out.match(/\[paid.*\]/g)).toEqual(count === 1 ? null : brokers.map((name) => `[paid-0 in ${name}]`))
+})

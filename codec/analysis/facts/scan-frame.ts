@@ -1,4 +1,5 @@
 /** Extracts from a frame what a list of records needs: record sets, assigned offsets, ends of transactions. */
+import type { LostOffsets } from '../../conversation/lost-offsets.ts'
 import { int32At, uint16At } from '../../bytes/numbers.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { uuidText } from '../../bytes/uuid.ts'
@@ -17,6 +18,8 @@ export interface TopicRef {
 export interface PartitionData {
   /** Tells apart the logs whose partitions are unknown. */
   readonly log?: string | undefined
+  /** @internal */
+  readonly lostOffsets?: LostOffsets
   readonly topic: TopicRef
   readonly partition: number | null
   records?: Uint8Array

@@ -3,12 +3,15 @@ import { API } from '../../catalog/api-keys.ts'
 import type { FrameIndex } from '../../conversation/units.ts'
 import { type Batch, listBatches, listRecords, type Long } from '../../records/walk-records.ts'
 import type { PartitionData, ScannedFrame } from './scan-frame.ts'
+import { hasLossBetween, type LostOffsets } from '../../conversation/lost-offsets.ts'
 
 interface Ending {
   /** The offset of a marker, or the frame of the message that ended it. */
   readonly at: Long
   readonly frame: FrameIndex
   readonly isAborted: boolean
+  /** As the pass knew them that found the marker. A look-ahead can have read other files than the main pass. */
+  readonly lostOffsets?: LostOffsets
 }
 
 /** By the type in the key of a control record. */
@@ -59,7 +62,12 @@ export class TransactionEndings {
       for (const batch of data.records ? listBatches(data.records) : [])
         if (batch.isControl && batch.transaction !== undefined)
           for (const { key, offset } of listRecords(batch))
-            this.#add(keyOf(data, batch.transaction), { at: offset, frame, isAborted: controlTypeOf(key) === 'abort' })
+            this.#add(keyOf(data, batch.transaction), {
+              at: offset,
+              frame,
+              isAborted: controlTypeOf(key) === 'abort',
+              lostOffsets: data.lostOffsets,
+            })
   }
 
   /** Undefined if the end of its transaction is not known. `producedIn` is the frame of a Produce request. */
@@ -74,7 +82,8 @@ export class TransactionEndings {
         ({ producerId, firstOffset }) =>
           producerId === producer && firstOffset <= offset && (this.#next(key, firstOffset)?.at ?? Infinity) > offset,
       )
-    return this.#next(key, offset)?.isAborted
+    const marker = this.#next(key, offset)
+    return marker && !hasLossBetween(marker.lostOffsets, offset, marker.at) ? marker.isAborted : undefined
   }
 
   dropBefore(first: number): void {

@@ -2,6 +2,7 @@
  * The batches that were seen in one partition, sorted by offset. A capture can have millions, so they are rows of numbers in
  * blocks. Nothing is overwritten: a batch that comes again after compaction is another row, and the frame decides which holds.
  */
+import type { LostOffsets } from '../../conversation/lost-offsets.ts'
 
 /** `removed` is a gap between two batches that followed each other in a response or a segment. */
 export const BATCH_KINDS = ['data', 'transactional', 'commit', 'abort', 'control', 'removed'] as const
@@ -31,6 +32,8 @@ export class BatchIndex {
   /** Each holds up to `MAX_BLOCK_ROWS` rows, and none is empty. */
   blocks: number[][] = []
   size = 0
+  /** @internal */
+  lostOffsets: LostOffsets
   #oldestFrame = Infinity
 
   /** A batch that is there already is ignored. */

@@ -107,6 +107,7 @@ export class Logs {
     // After bytes that could not be read, a gap proves nothing.
     file.end = this.#indexBatches(frame, file.partition, row, file.frame === index - 1 ? file.end : Infinity)
     file.frame = index
+    if (file.partition.batches) file.partition.batches.lostOffsets = session.connection.lostOffsets
     // The model knows no partition for a segment without its folder.
     if (file.partition.index < 0 && file.end < Infinity) file.partition.logEndOffset.infer(file.end, frame, '')
     if (file.partition.batches && name.includes('.log')) this.inFiles.add(file.partition)

@@ -1,4 +1,5 @@
 /** The partitions of a conversation: their leaders, replicas and offsets, as last seen. */
+import type { LostOffsets } from '../../conversation/lost-offsets.ts'
 import { API, ERROR } from '../../catalog/api-keys.ts'
 import { pushBounded } from '../../conversation/bounded-collections.ts'
 import type { FactReader } from '../facts/fact-reader.ts'
@@ -71,6 +72,8 @@ export class Partition {
   fileTimestamp = -1
   /** @internal Where the longest of its further folders ends, such as those of other replicas; -1 without any. */
   endInOtherFolders = -1
+  /** @internal */
+  lostOffsets: LostOffsets
   /** Records that captured Produce requests have stored. */
   stored = 0
   /** @internal */

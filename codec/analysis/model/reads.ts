@@ -26,6 +26,7 @@ import {
   noteOutcome,
 } from './positions.ts'
 import { GapCursor } from './sight.ts'
+import { hasLossBetween } from '../../conversation/lost-offsets.ts'
 
 interface Fetcher {
   readonly cursors: Map<Partition, Cursor>
@@ -125,6 +126,7 @@ export class Reads {
   #takeBatchesOf(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
     const { connection } = frame.session
     const log = connection.otherFolder ? this.unnamed.of(connection) : partition
+    log.lostOffsets = connection.lostOffsets
     const end = this.#scanBatches(frame, log, row)
     if (log !== partition) {
       partition.fetched += row.records
@@ -318,7 +320,11 @@ export class Reads {
       this.writes.takeFetchedBatch(partition, batch, frame.apiKey < 0 ? -1 : frame.index, row.place)
       if (end <= partition.scannedOffset) continue
       // The marker of an open transaction can be among the offsets that were not seen.
-      if (batch.baseOffset > partition.scannedOffset && frame.apiKey >= 0) partition.openTransactions?.clear()
+      const { scannedOffset, lostOffsets } = partition
+      const followsUnseen =
+        batch.baseOffset > scannedOffset &&
+        (frame.apiKey >= 0 || hasLossBetween(lostOffsets, scannedOffset - 1, batch.baseOffset))
+      if (followsUnseen) partition.openTransactions?.clear()
       partition.scannedOffset = end
       if (batch.isTransactional) followTransaction(partition, batch, frame.index)
     }

@@ -29,13 +29,17 @@ function listTapPauses({ list, parties }: ClusterModel): ExchangeGap[] {
   })
 }
 
+/** The times that an unreadable file of the capture can have covered. */
+const listSkippedTimes = ({ list }: ClusterModel): ExchangeGap[] =>
+  list.mayLackCapture ? list.seams.map((seam) => ({ ...seam, apiKeys: [UNKNOWN_API] })) : []
+
 /** It describes the model at the time of its construction. Times are in microseconds. */
 export class Sight {
   /** By client; undefined for connections that never showed whose they are. */
   readonly #gaps = new Map<Client | undefined, ConnectionGap[]>()
   /** By client; undefined for those of all clients. */
   readonly #omitted = new Map<Client | undefined, ExchangeGap[]>()
-  readonly #tapPauses: readonly ExchangeGap[]
+  readonly #pauses: readonly ExchangeGap[]
   #nodesByHost: Map<string, Set<number | undefined>> | undefined
 
   constructor(private readonly model: ClusterModel) {
@@ -51,25 +55,25 @@ export class Sight {
       if (!this.#omitted.has(client)) this.#omitted.set(client, [])
       this.#omitted.get(client)!.push(gap)
     }
-    this.#tapPauses = listTapPauses(model)
+    this.#pauses = [...listTapPauses(model), ...listSkippedTimes(model)]
   }
 
-  /** Whether no exchange of the client in this time was left out of a saved file, or passed while no tap was running. */
+  /** Whether no exchange of the client in this time was left out of a saved file, or passed while nothing was captured. */
   keptAllOf(client: Client, from: number, to: number, apis?: Apis): boolean {
     // The request that had its client id can be among those that were left out (KIP-1313).
     if (client.id === '') return this.keptAll(from, to, apis)
-    return !hides(this.#omitted.get(client), from, to, apis) && !hides(this.#tapPauses, from, to, apis)
+    return !hides(this.#omitted.get(client), from, to, apis) && !hides(this.#pauses, from, to, apis)
   }
 
   /** The same for the clients that the file has. Without the others, it is like a capture on these clients' hosts. */
   keptAllOfPresent(from: number, to: number, apis?: Apis): boolean {
     const hasGap = [...this.#omitted].some(([client, gaps]) => client && hides(gaps, from, to, apis))
-    return !hasGap && !hides(this.#tapPauses, from, to, apis)
+    return !hasGap && !hides(this.#pauses, from, to, apis)
   }
 
   /** The same for all clients. */
   keptAll(from: number, to: number, apis?: Apis): boolean {
-    return !hides(this.#omitted.get(undefined), from, to, apis) && !hides(this.#tapPauses, from, to, apis)
+    return !hides(this.#omitted.get(undefined), from, to, apis) && !hides(this.#pauses, from, to, apis)
   }
 
   /** Whether, in addition, no packet of the client's connections was lost in this time. */

@@ -38,8 +38,8 @@ export interface BatchContext {
   readonly isTruncated: boolean
   /** @internal Whether it is in a snapshot of the metadata log, whose offsets only count its own records. */
   readonly isSnapshot?: boolean | undefined
-  /** @internal The name of its log, if that is a further folder of its partition, such as another replica. */
-  readonly otherFolder?: string | undefined
+  /** @internal The name of its folder, if its partition has several, such as those of replicas. */
+  readonly folder?: string | undefined
   /** The error with which the broker responded to produced records. After some errors they can be stored all the same. */
   readonly error: string | undefined
   readonly outcome: 'rejected' | 'unknown' | undefined

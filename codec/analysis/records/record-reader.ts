@@ -1,4 +1,5 @@
 /** Lists the records of frames, with what other frames say about them: topic names, offsets, aborted transactions. */
+import type { LostOffsets } from '../../conversation/lost-offsets.ts'
 import { API } from '../../catalog/api-keys.ts'
 import type { FrameIndex } from '../../conversation/units.ts'
 import type { PrintedRecord } from '../../input/tools/printed-record.ts'
@@ -40,6 +41,10 @@ export interface RecordFrame {
   readonly spec: FrameSpec & { readonly topic?: string | undefined; readonly partition?: number | undefined }
   /** @internal The name of its log, for a batch of a segment without its folder, or in a further folder of its partition. */
   readonly log?: string | undefined
+  /** @internal The name of its folder, if its partition has several. */
+  readonly folder?: string | undefined
+  /** @internal */
+  readonly lostOffsets?: LostOffsets
   /** @internal */
   readonly isSnapshot?: boolean
   /** Whether the list counts it as truncated. */
@@ -60,14 +65,16 @@ export function toRecordFrame(
   const isTruncated = !list.isComplete(index)
   if (lacksSize(list, index, bytes))
     return { index, bytes: captured, isTruncated, spec: { ...spec, format: 'header+body' } }
-  const { looseLog, otherFolder } = list.connections[list.connection(index)] ?? {}
-  if (looseLog) return { index, bytes: captured, spec, log: looseLog.name }
+  const { looseLog, otherFolder, folderName, lostOffsets } = list.connections[list.connection(index)] ?? {}
+  if (looseLog) return { index, bytes: captured, spec, log: looseLog.name, lostOffsets }
   if (spec.topic === undefined) return { index, bytes: captured, isTruncated, spec }
   return {
     index,
     bytes: captured,
     spec: { ...spec, partition: partitionOfFile(list, index) },
     log: otherFolder?.name,
+    folder: otherFolder?.name ?? folderName,
+    lostOffsets,
     isSnapshot: isInSnapshot(list, index),
   }
 }
@@ -98,15 +105,7 @@ export interface RecordReaderOptions {
 
 interface BatchLocation extends Pick<
   BatchContext,
-  | 'frame'
-  | 'start'
-  | 'partition'
-  | 'caveats'
-  | 'hasWrongCrc'
-  | 'isTruncated'
-  | 'isSnapshot'
-  | 'otherFolder'
-  | 'framedParts'
+  'frame' | 'start' | 'partition' | 'caveats' | 'hasWrongCrc' | 'isTruncated' | 'isSnapshot' | 'folder' | 'framedParts'
 > {
   readonly name: string | undefined
   readonly id: string | undefined
@@ -311,7 +310,7 @@ export class RecordReader {
         hasWrongCrc: hasWrongCrc(batch, name ?? id),
         isTruncated: batch.isTruncated,
         isSnapshot: frame.isSnapshot,
-        otherFolder: frame.spec.partition === undefined ? undefined : frame.log,
+        folder: frame.folder,
       },
       batch.isControl,
       isAborted,
@@ -332,7 +331,7 @@ export class RecordReader {
       hasWrongCrc: location.hasWrongCrc,
       isTruncated: location.isTruncated,
       isSnapshot: location.isSnapshot,
-      otherFolder: location.otherFolder,
+      folder: location.folder,
       error: errorCode === 0 ? undefined : errorName(errorCode),
       outcome: errorCode === 0 ? undefined : isOutcomeUnknown(errorCode) ? 'unknown' : 'rejected',
       formats: isControl ? recordFormats('control') : topicFormats(name),
@@ -348,12 +347,12 @@ export class RecordReader {
     return this.#transactions.isAborted(data, batch, offset, isProduced(frame) ? frame.index : undefined)
   }
 
-  #scan({ bytes, spec, log }: RecordFrame): ScannedFrame | undefined {
+  #scan({ bytes, spec, log, lostOffsets }: RecordFrame): ScannedFrame | undefined {
     if (spec.format !== 'recordset') return this.#scanner.scan(bytes, spec)
     const topic = { name: spec.topic }
     return {
       apiKey: -1,
-      partitions: [{ log, topic, partition: spec.partition ?? null, records: bytes }],
+      partitions: [{ log, lostOffsets, topic, partition: spec.partition ?? null, records: bytes }],
       isComplete: true,
     }
   }

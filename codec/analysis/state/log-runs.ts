@@ -7,6 +7,7 @@ import { bisect } from '../../bytes/bisect.ts'
 import { API } from '../../catalog/api-keys.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { BATCH_KINDS, type BatchIndex, COLUMN, COLUMNS, MAX_BLOCK_ROWS } from '../model/batch-index.ts'
+import { hasLossBetween } from '../../conversation/lost-offsets.ts'
 
 /**
  * `committed`, `aborted`, `open` and `undecided` are records of a transaction; the last means that its end was not seen.
@@ -88,6 +89,7 @@ export class LogRuns {
           if (marker?.gaps === gaps) code = marker.code
           else if (ending >= 0 && ending < 2 * (last + 1)) code = ending % 2 === 1 ? CODES.aborted : CODES.committed
           else if (marker || first < (bounds.lastStableOffset ?? -1)) code = CODES.undecided
+          else if (hasLossBetween(index?.lostOffsets, first)) code = CODES.undecided
           else if (gaps > 0 && bounds.lastStableOffset === undefined && list.apiKey(frame) !== API.Produce)
             code = CODES.undecided
         }

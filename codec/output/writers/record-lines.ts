@@ -28,7 +28,7 @@ export function formatRecord(record: ListedRecord, format: RecordFormat, origin:
 export function listMarks(record: ListedRecord): string[] {
   const { batch, raw } = record
   const marks: string[] = []
-  if (batch.otherFolder !== undefined) marks.push(visibleText(batch.otherFolder))
+  if (batch.folder !== undefined) marks.push(visibleText(batch.folder))
   if (batch.isControl) marks.push(`control: ${controlTypeOf(raw.key)}`)
   else if (raw.value === null && !record.isUnknown('value')) marks.push('tombstone')
   if (batch.isSnapshot === true) marks.push('snapshot')

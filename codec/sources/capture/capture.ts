@@ -93,6 +93,7 @@ export class CaptureReader implements PacketSink {
       this.#tcp.end(last)
       this.#tcp = this.#newReassembler()
     }
+    if (this.#fileStart !== undefined && time > last) this.#list.seams.push({ from: last, to: time })
     this.#fileStart = time
     this.#isFirstOfFile = false
   }

@@ -14,6 +14,8 @@ import { LOG } from './log.ts'
 import { describeLogFiles } from './log-notes.ts'
 import { findTrimmedLogs } from './log-starts.ts'
 import { type BrokerFile, toBrokerFile } from './broker-file.ts'
+import { findRepeated, nameRepeated } from './other-folders.ts'
+import { ignoreUnreadable } from '../unreadable-files.ts'
 
 interface LiveFileOptions<Input> {
   /** Gets the count of what is left out, and where logs start. */
@@ -49,10 +51,12 @@ export async function selectLiveFiles<Input extends Pick<SourceInput, 'name' | '
   const kept = files.filter((file) => !leftOut.has(file))
   const lastCopies = kept.filter((file) => file.isSegment && !isLive(file))
   const trimmed = await findTrimmedLogs(liveSegments, kept)
-  for (const note of describeLogFiles({ leftOut: [...leftOut], kept, lastCopies, trimmed })) onRemark?.(note)
+  const repeated = findRepeated(kept)
+  for (const note of describeLogFiles({ leftOut: [...leftOut], repeated, lastCopies, trimmed })) onRemark?.(note)
   if (list) {
     list.skip('retired-file', leftOut.size)
     list.hasSegments ||= liveSegments.length > 0
+    for (const [path, name] of nameRepeated(repeated)) list.folderNames.set(path, name)
     for (const { folder, startOffset } of trimmed) list.logStarts.set(folder.path, startOffset)
   }
   return inputs.filter((_, i) => !leftOut.has(byInput[i]!))
@@ -82,6 +86,6 @@ async function readEndOffset({ name, baseOffset, open }: BrokerFile): Promise<nu
   const sink = (_: number, bytes: Uint8Array): void => {
     if (batch.open(bytes, 0, bytes.length).next() && !batch.isTruncated) end = batch.lastOffset + 1
   }
-  if (chunks) await LOG.read({ name, chunks }, new FrameList(), { sink })
+  if (chunks) await LOG.read({ name, chunks }, new FrameList(), { sink }).catch(ignoreUnreadable)
   return end
 }

@@ -1,15 +1,16 @@
 /** The notes on how a broker's files differ from what a consumer gets. There is one of each kind, however many partitions it concerns. */
-import { groupBy, unique } from '../../bytes/lists.ts'
+import { unique } from '../../bytes/lists.ts'
 import { formatCount } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import type { BrokerFile, LogFolder } from './broker-file.ts'
-import { START_CHECKPOINT, type TrimmedLog } from './log-starts.ts'
-import { nameFolderBeside } from './other-folders.ts'
-import { folderAndFileName } from './stored-files.ts'
+import type { TrimmedLog } from './log-starts.ts'
+import { nameRepeated } from './other-folders.ts'
+import { folderAndFileName, START_CHECKPOINT } from './stored-files.ts'
 
 interface LogFileReport {
   readonly leftOut: readonly BrokerFile[]
-  readonly kept: readonly BrokerFile[]
+  /** The folders of each partition that has several. */
+  readonly repeated: readonly LogFolder[][]
   /** Segments that are read although Kafka would not load them. */
   readonly lastCopies: readonly BrokerFile[]
   readonly trimmed: readonly TrimmedLog[]
@@ -17,7 +18,7 @@ interface LogFileReport {
 
 const MAX_NAMED = 5
 
-function listSome(items: readonly string[]): string {
+export function listSome(items: readonly string[]): string {
   const named = unique(items)
   const more = named.splice(MAX_NAMED).length
   return visibleText(named.join(', ')) + (more > 0 ? ` and ${more} more` : '')
@@ -31,20 +32,9 @@ function listFiles(files: readonly BrokerFile[]): string {
   return listSome((main.length > 0 ? main : files).map(nameOf))
 }
 
-/** The folders of each partition that has several, in the order in which they are read. */
-function findRepeated(files: readonly BrokerFile[]): LogFolder[][] {
-  const named = files.flatMap(({ isSegment, folder }) => (isSegment && folder.partition !== undefined ? folder : []))
-  const folders = groupBy(named, ({ path }) => path).map(([folder]) => folder!)
-  return groupBy(folders, ({ partition }) => partition).filter(({ length }) => length > 1)
-}
-
-export function describeLogFiles({ leftOut, kept, lastCopies, trimmed }: LogFileReport): string[] {
-  const repeated = findRepeated(kept)
-  const byPartition = new Map(repeated.map((folders) => [folders[0]!.partition, folders]))
-  function nameOf(folder: LogFolder): string {
-    const other = byPartition.get(folder.partition)?.find(({ path }) => path !== folder.path)
-    return other ? nameFolderBeside(folder, other) : folder.name
-  }
+export function describeLogFiles({ leftOut, repeated, lastCopies, trimmed }: LogFileReport): string[] {
+  const names = nameRepeated(repeated)
+  const nameOf = ({ path, name }: LogFolder): string => names.get(path) ?? name
   const starts = trimmed.map(({ folder, startOffset }) => `${nameOf(folder)} starts at offset ${startOffset}`)
   const isReplacedBySwap = leftOut.some(({ suffix, folder }) => suffix === undefined && !folder.isSetAside)
   return [

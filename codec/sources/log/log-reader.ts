@@ -52,14 +52,14 @@ export class LogReader {
       if (stop > end && !isLast) return at
       if (stop <= end && this.#isValid(bytes, at, stop)) {
         this.#leaveDamage(fileOffset)
-        this.#extendLooseLog(bytes, at, end)
+        this.#extendLog(bytes, at, end)
         const frame = this.#frame(bytes, at, stop, fileOffset, size)
         this.#add(frame, this.#options.sink && bytes.slice(at, stop))
         this.#next = fileOffset + size
         return stop
       }
       if (isExpected && mayBegin(bytes, at, end)) {
-        this.#extendLooseLog(bytes, at, end)
+        this.#extendLog(bytes, at, end)
         const known = Math.min(stop, end)
         const frame = this.#frame(bytes, at, known, fileOffset, size)
         this.#suspect = { frame, bytes: this.#options.sink && bytes.slice(at, known) }
@@ -85,13 +85,14 @@ export class LogReader {
     )
   }
 
-  #extendLooseLog(bytes: Uint8Array, at: number, end: number): void {
+  #extendLog(bytes: Uint8Array, at: number, end: number): void {
     const connection = this.#connection
     if (this.#isFirstBatch)
       connection.looseLog = findLooseLog(this.#list, connection, bytes.subarray(at, end), this.#options.onRemark)
     this.#isFirstBatch = false
-    if (connection.looseLog && this.#batch.open(bytes, at, end).next())
-      connection.looseLog.endOffset = this.#batch.lastOffset + 1
+    if (!this.#batch.open(bytes, at, end).next()) return
+    connection.endOffset = this.#batch.lastOffset + 1
+    if (connection.looseLog) connection.looseLog.endOffset = connection.endOffset
   }
 
   #isValid(bytes: Uint8Array, at: number, end: number): boolean {

@@ -3,8 +3,8 @@ import { groupBy } from '../../bytes/lists.ts'
 import { parseOffsetCheckpoint } from '../../conversation/offset-checkpoint.ts'
 import { readAllBytes } from '../read-file.ts'
 import type { BrokerFile, LogFolder } from './broker-file.ts'
-
-export const START_CHECKPOINT = 'log-start-offset-checkpoint'
+import { ignoreUnreadable } from '../unreadable-files.ts'
+import { START_CHECKPOINT } from './stored-files.ts'
 
 export interface TrimmedLog {
   readonly folder: LogFolder
@@ -19,7 +19,9 @@ export async function findTrimmedLogs(
   const checkpoints = new Map<string, Map<string, number>>()
   for (const { name, folder, open } of files) {
     const chunks = name === START_CHECKPOINT ? open() : undefined
-    if (chunks) checkpoints.set(folder.path, parseOffsetCheckpoint(await readAllBytes(chunks)))
+    if (!chunks) continue
+    const bytes = await readAllBytes(chunks).catch(ignoreUnreadable)
+    checkpoints.set(folder.path, parseOffsetCheckpoint(bytes ?? new Uint8Array(0)))
   }
   // A checkpoint holds for the partitions beside it. One that was copied elsewhere holds for those that have none.
   const directories = new Set(segments.map(({ folder }) => folder.parent))

@@ -5,7 +5,7 @@ import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import { hasRightChecksum } from '../../records/walk-records.ts'
 import { readFileRecords } from '../file-records.ts'
 import type { FileSource, SourceInput } from '../source.ts'
-import { folderOfFile } from './broker-file.ts'
+import { folderOfFile, type LogFolder } from './broker-file.ts'
 import { beginsWithBatch, entrySize, mayBegin } from './entry.ts'
 import { LogReader } from './log-reader.ts'
 import { findOtherFolder } from './other-folders.ts'
@@ -38,7 +38,14 @@ function connectFile(list: FrameList, { name, path = name }: SourceInput, hasBat
   const folder = folderOfFile(path)
   connection.otherFolder = findOtherFolder(list, folder, hasBatches)
   connection.logStart = list.logStarts.get(folder.path)
+  connection.folderName = list.folderNames.get(folder.path)
+  connection.lostOffsets = lostOffsetsOf(list, folder)
   return connection
+}
+
+export function lostOffsetsOf({ lostOffsets }: FrameList, { path }: LogFolder): number[] {
+  if (!lostOffsets.has(path)) lostOffsets.set(path, [])
+  return lostOffsets.get(path)!
 }
 
 /** Segments and snapshots. Without the name of one, the file has to have a batch near its start. */

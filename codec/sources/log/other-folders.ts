@@ -1,7 +1,8 @@
 /** Keeps the folders of one partition apart, such as its replicas. The first stands for the partition; each other is a log of its own. */
+import { groupBy } from '../../bytes/lists.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { OtherFolder } from '../../net/byte-stream.ts'
-import type { LogFolder } from './broker-file.ts'
+import type { BrokerFile, LogFolder } from './broker-file.ts'
 
 interface PartitionFolders {
   readonly first: LogFolder
@@ -24,8 +25,23 @@ export function findOtherFolder(list: FrameList, folder: LogFolder, hasBatches: 
   return known.others.get(path)
 }
 
+/** The folders of each partition that has several, in the order in which they are read. */
+export function findRepeated(files: readonly BrokerFile[]): LogFolder[][] {
+  const named = files.flatMap(({ isSegment, folder }) => (isSegment && folder.partition !== undefined ? folder : []))
+  const folders = groupBy(named, ({ path }) => path).map(([folder]) => folder!)
+  return groupBy(folders, ({ partition }) => partition).filter(({ length }) => length > 1)
+}
+
+/** By path: the name of each of these folders, also of a partition's first. */
+export const nameRepeated = (repeated: readonly LogFolder[][]): Map<string, string> =>
+  new Map(
+    repeated.flatMap((folders) =>
+      folders.map((one, i) => [one.path, nameFolderBeside(one, folders[i === 0 ? 1 : 0]!)]),
+    ),
+  )
+
 /** `orders-0 in broker-2`: with the part of its path that differs from the other folder's. */
-export function nameFolderBeside({ name, parent, partition }: LogFolder, other: LogFolder): string {
+function nameFolderBeside({ name, parent, partition }: LogFolder, other: LogFolder): string {
   const otherParts = other.parent.split('/')
   const differing = parent.split('/').filter((part, i) => part !== otherParts[i])
   return name !== partition || parent === other.parent ? name : `${name} in ${differing.join('/') || '.'}`

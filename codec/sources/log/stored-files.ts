@@ -4,6 +4,8 @@ import type { FrameKind } from '../../conversation/frame-list.ts'
 import { KIND_FORMATS, topicOfFile } from '../../conversation/listed-spec.ts'
 import type { Format } from '../../frame/frame-spec.ts'
 
+export const START_CHECKPOINT = 'log-start-offset-checkpoint'
+
 /** What follows the name while a file is replaced or deleted. */
 export const ENDING = '(?:\\.(deleted|cleaned|swap))?$'
 

@@ -53,6 +53,7 @@ export function FileHead({ state, parts, source }: FileHeadProps) {
   const isReading = phase === 'reading'
   // They say which of the listed records a consumer would not get.
   const hasFewLogNotes = state.log !== undefined && state.remarks.length <= MAX_OPEN_NOTES
+  const lacksFiles = 'unreadable-file' in state.coverage.skipped
   const title = useRef<HTMLHeadingElement>(null)
   // The heading mounts after the page has tried to focus it, so it takes the focus itself.
   useEffect(() => {
@@ -113,7 +114,8 @@ export function FileHead({ state, parts, source }: FileHeadProps) {
       )}
       {withoutKey > 0 && <EncryptedNote count={withoutKey} />}
       {(phase === 'done' || phase === 'stopped') && <TopicNamesNote unnamed={state.unnamedTopics} />}
-      {source ?? (!isReading && <CoverageNotes state={state} isOpen={exchanges === 0 || hasFewLogNotes} />)}
+      {source ??
+        (!isReading && <CoverageNotes state={state} isOpen={exchanges === 0 || hasFewLogNotes || lacksFiles} />)}
       {(hasSecrets || hasKeys) && phase === 'done' && !source && (
         <p className="list-note">{`Not added to recent documents: it holds ${hasKeys ? 'session keys' : 'a password or a token'}`}</p>
       )}

@@ -174,13 +174,14 @@ const ITEMS = { label: 'Batches', Row: BatchRow }
 
 /** The name of a marker or a file, or the count of records with the first value. Its swatch is its cell in the strip. */
 function Content({ row }: { readonly row: ExchangeRow }) {
-  const { file, isBatch, batch, transaction } = row.stored!
+  const { file, isBatch, isUnreadable, batch, transaction } = row.stored!
   if (!isBatch)
     return (
       <>
         <b>{row.name}</b> <code>{visibleText(file.split('/').at(-1)!)}</code>
       </>
     )
+  if (isUnreadable) return <em>Its file has changed</em>
   if (!batch) return batch === null && <em>No whole batch header</em>
   const isControl = batch.control !== undefined
   return (

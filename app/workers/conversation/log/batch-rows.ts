@@ -43,6 +43,8 @@ export interface StoredRow {
   readonly isBatch: boolean
   /** Undefined until it has been read; null if it has no whole header. */
   readonly batch: BatchSummary | null | undefined
+  /** Whether its file could not be read again. */
+  readonly isUnreadable: boolean
   readonly transaction: TransactionPart | undefined
 }
 
@@ -52,6 +54,7 @@ const MAX_MARGIN_BYTES = 1 << 20
 
 export class BatchRows {
   readonly #cache = new Map<number, BatchSummary | null>()
+  readonly #unreadable = new Set<number>()
 
   constructor(
     private readonly stored: StoredConversation,
@@ -66,6 +69,7 @@ export class BatchRows {
       position: list.place(frame),
       isBatch: list.kind(frame) === 'record-batch',
       batch: this.#cache.get(frame),
+      isUnreadable: this.#unreadable.has(frame),
       transaction: log.transactionOf(frame),
     }
   }
@@ -76,7 +80,9 @@ export class BatchRows {
     const unreadWithin = (margin: number): number[] =>
       rows
         .firstFrames(Math.max(0, from - margin), Math.min(to, from + MAX_PREVIEWS / 2) + margin)
-        .filter((frame) => list.kind(frame) === 'record-batch' && !this.#cache.has(frame))
+        .filter(
+          (frame) => list.kind(frame) === 'record-batch' && !this.#cache.has(frame) && !this.#unreadable.has(frame),
+        )
     const wide = unreadWithin(MARGIN_ROWS / 3).length === 0 ? [] : unreadWithin(MARGIN_ROWS)
     const isDense = wide.length > 0 && wide.at(-1)! - wide[0]! < 10 * wide.length
     const size = wide.reduce((sum, frame) => sum + list.size(frame), 0)
@@ -87,7 +93,7 @@ export class BatchRows {
     // The loader reports a failure, and the headers can be read without the codecs.
     await loadCodecs().catch(() => undefined)
     await this.stored.readFrames(frames, (frame, bytes) => this.learn(frame, bytes))
-    for (const frame of frames) if (!this.#cache.has(frame)) this.#cache.set(frame, null)
+    for (const frame of frames) if (!this.#cache.has(frame)) this.#unreadable.add(frame)
   }
 
   learn(frame: number, bytes: Uint8Array): void {

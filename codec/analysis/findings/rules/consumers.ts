@@ -23,6 +23,7 @@ import { adviseFor } from './settings.ts'
 import { API } from '../../../catalog/api-keys.ts'
 import type { Sight } from '../../model/sight.ts'
 import { formatSeveral } from '../joined-finding.ts'
+import { hasLossBetween } from '../../../conversation/lost-offsets.ts'
 
 // The lag must grow for at least this long.
 const MIN_LAG_SPAN_MICROS = 4e6
@@ -270,9 +271,15 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
   }
 }
 
-/** Its marker can be among the batches that were left out, whatever their timestamps. */
-const isOpenInFiles = (sight: Sight, { openTransactions, fileTimestamp }: Partition): boolean =>
-  fileTimestamp >= 0 && (openTransactions?.size ?? 0) > 0 && sight.keptAll(-Infinity, Infinity)
+/** Its marker can be among the batches that were left out or unreadable, whatever their timestamps. */
+const isOpenInFiles = (
+  sight: Sight,
+  { openTransactions, fileTimestamp, lostOffsets, scannedOffset }: Partition,
+): boolean =>
+  fileTimestamp >= 0 &&
+  (openTransactions?.size ?? 0) > 0 &&
+  sight.keptAll(-Infinity, Infinity) &&
+  !hasLossBetween(lostOffsets, scannedOffset - 1)
 
 const listOpen = ({ openTransactions }: Partition) => [...openTransactions!.values()]
 

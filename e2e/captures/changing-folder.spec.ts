@@ -1,0 +1,47 @@
+/** A broker's directory whose files change after it was dropped, or go after `wirescope serve` has started. */
+import { appendFileSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { expect, test } from '@playwright/test'
+import { dropFolder } from '../support/drop-folder.mjs'
+import { startCli } from '../support/start-cli.ts'
+
+const ZERO = '0'.repeat(20)
+
+/** Returns the folder. With their zeros, the segments are too large for the page to keep in memory. */
+function writeDirectory(): string {
+  const folder = test.info().outputPath('data')
+  const segment = Buffer.concat([readFileSync(`codec/testdata/files/paid-0/${ZERO}.log`)], 20_000)
+  for (const partition of ['paid-0', 'paid-1']) {
+    mkdirSync(`${folder}/${partition}`, { recursive: true })
+    writeFileSync(`${folder}/${partition}/${ZERO}.log`, segment)
+  }
+  return folder
+}
+
+test('a dropped file that changes is named, and the other records are listed', async ({ page }) => {
+  const folder = writeDirectory()
+  await page.goto('?capture=first-steps')
+  await expect(page.getByRole('heading', { name: 'No findings', exact: true })).toBeVisible()
+  await dropFolder(page, folder)
+  const records = page.getByRole('tab', { name: 'Records' })
+  await expect(records).toContainText('6')
+  appendFileSync(`${folder}/paid-0/${ZERO}.log`, Buffer.alloc(1))
+  utimesSync(`${folder}/paid-0/${ZERO}.log`, 1, 1)
+  await records.click()
+  await expect(page.getByText(/has changed.*wirescope serve.*data\/paid-0/)).toBeVisible()
+  await expect(records).toContainText('3')
+})
+
+test('a served folder opens without the file that has gone', async ({ page }) => {
+  const folder = writeDirectory()
+  writeFileSync(`${folder}/paid-1/${ZERO}.index`, Buffer.alloc(80_000))
+  const cli = await startCli(['serve', folder])
+  try {
+    rmSync(`${folder}/paid-0/${ZERO}.log`)
+    await page.goto(cli.url.href)
+    await expect(page.getByText(`Could not read paid-0/${ZERO}.log: there is no such file.`)).toBeVisible()
+    await page.getByRole('tab', { name: 'Batches 5' }).click()
+    await expect(page.getByRole('option', { name: 'Offset index' })).toContainText('80')
+  } finally {
+    cli.child.kill()
+  }
+})
