@@ -12,6 +12,7 @@ export function measureUsage(args, nodeOptions = []) {
   const { status, stderr } = spawnSync(process.execPath, [...nodeOptions, '--import', report, CLI, ...args], {
     encoding: 'utf8',
     stdio: ['ignore', 'ignore', 'pipe'],
+    maxBuffer: 1 << 26,
   })
   if (status !== 0) throw new Error(stderr)
   return JSON.parse(stderr.trim().split('\n').at(-1))

@@ -6,6 +6,8 @@ import { join } from 'node:path'
 import { encodeRecords } from '../lib/index.js'
 import { mean } from './measure.mjs'
 import { writeCapture } from './write-capture.mjs'
+import { dropFolder } from '../e2e/support/drop-folder.mjs'
+import { withLogDirectory } from './log-directory.mjs'
 
 const SIZE = 500e6
 const FILTER = 'Fetch error'
@@ -85,6 +87,23 @@ export async function measureLog(browser, site) {
     rmSync(folder, { recursive: true })
   }
 }
+
+/** @param {import('@playwright/test').Browser} browser @param {string} site @returns {Promise<Row[]>} */
+export const measureDirectory = (browser, site) =>
+  withLogDirectory(async (folder) => {
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
+    const session = await browser.newBrowserCDPSession()
+    const cpuTime = async () =>
+      (await session.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, one) => sum + one.cpuTime, 0)
+    await page.goto(site)
+    await page.waitForTimeout(2000)
+    const before = await cpuTime()
+    await dropFolder(page, folder)
+    await page.locator('.list-counts', { hasText: 'segments' }).waitFor({ timeout: 300_000 })
+    const value = (await cpuTime()) - before
+    await page.close()
+    return [{ what: 'from the drop until all is analysed', value, unit: 's' }]
+  })
 
 /** @param {import('@playwright/test').Browser} browser @param {string} site @param {string} file */
 async function measureFirstRows(browser, site, file) {

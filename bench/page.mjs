@@ -14,7 +14,7 @@ import { chromium } from '@playwright/test'
 import { findBrowser } from '../e2e/support/find-browser.mjs'
 import { encodeFrame, encodeRecords } from '../lib/index.js'
 import { createStaticServer } from '../cli/server/static-server.mjs'
-import { measureCapture, measureLog } from './conversation.mjs'
+import { measureCapture, measureDirectory, measureLog } from './conversation.mjs'
 import { measureLargeFrame } from './large-frame.mjs'
 import {
   loadTable,
@@ -35,6 +35,7 @@ const PARTS = [
   'large-frame',
   'capture',
   'log',
+  'directory',
   'loads',
   'front-paint',
   'first-edit',
@@ -174,6 +175,9 @@ const keys = isWanted('keys') ? await measureKeys(browser, sites) : undefined
 const largeFrame = isWanted('large-frame') ? await measureLargeFrame(browser, sites, Number(count)) : undefined
 const capture = isWanted('capture') ? await measureInTurns((url) => measureCapture(browser, url), sites) : undefined
 const log = isWanted('log') ? await measureInTurns((url) => measureLog(browser, url), sites) : undefined
+const directory = isWanted('directory')
+  ? await measureInTurns((url) => measureDirectory(browser, url), sites)
+  : undefined
 const loads = isWanted('loads') ? await measureLoads(browser, site, Number(count)) : undefined
 const frontPaint = isWanted('front-paint') ? await measureFrontPaint(browser, sites, Number(count)) : undefined
 const firstEdit = isWanted('first-edit') ? await measureFirstEdit(browser, sites, Number(count)) : undefined
@@ -184,7 +188,11 @@ for (const server of servers) server.close()
 
 if (json)
   console.log(
-    JSON.stringify({ keys, largeFrame, capture, log, loads, frontPaint, firstEdit, firstPaste, firstDecode }, null, 2),
+    JSON.stringify(
+      { keys, largeFrame, capture, log, directory, loads, frontPaint, firstEdit, firstPaste, firstDecode },
+      null,
+      2,
+    ),
   )
 else {
   if (keys) console.log('Work of the main thread from a key to painted bytes, in ms\n')
@@ -195,6 +203,7 @@ else {
   if (largeFrame) console.table(largeFrame)
   if (capture) console.log(`${keys ? '\n' : ''}A capture of 500 MB, in wall time\n\n${table(capture).join('\n')}`)
   if (log) console.log(`${keys ? '\n' : ''}A log, in wall time\n\n${table(log).join('\n')}`)
+  if (directory) console.log(`\nA broker's directory, in CPU time of the browser\n\n${table(directory).join('\n')}`)
   if (loads) console.log(`${(keys ?? capture) ? '\n' : ''}${loadTable(loads)}`)
   if (frontPaint) console.table(frontPaint)
   if (firstEdit) console.table(firstEdit)

@@ -38,10 +38,12 @@ const GROUPS = [
   'tls',
   'values',
   'segment',
+  'cluster',
+  'growth',
   'tool-output',
 ]
-/** `keys` compares the builds itself, and the others measure this checkout's sources. */
-const RUN_ONCE = ['keys', 'values', 'verdict']
+/** `keys` compares the builds itself, `growth` compares inputs, and the others measure this checkout's sources. */
+const RUN_ONCE = ['keys', 'growth', 'values', 'verdict']
 /** The pipe on which the two builds wait for each other. */
 const PEER_FD = 3
 

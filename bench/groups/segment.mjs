@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { CLI, encodeRecords } from '../build.mjs'
 import { meetOtherBuild } from '../measure.mjs'
-import { kafkaProblem, LIBRARIES } from '../../scripts/kafka/installed.mjs'
+import { dumpLogSegments } from '../log-directory.mjs'
 
 const REPORT_MEMORY = 'data:text/javascript,process.on("exit",()=>console.error(process.resourceUsage().maxRSS))'
 const SEGMENT_BYTES = 100e6
@@ -57,18 +57,8 @@ export async function rows() {
     const file = join(folder, 'orders-0', '00000000000000000000.log')
     const count = await writeSegment(file)
     const commands = [[process.execPath, '--import', REPORT_MEMORY, CLI, 'records', file]]
-    const problem = kafkaProblem()
-    // With the heap and collector of kafka-run-class.sh.
-    const java = [
-      'java',
-      '-Xmx256M',
-      '-XX:+UseG1GC',
-      '-cp',
-      join(LIBRARIES, '*'),
-      'org.apache.kafka.tools.DumpLogSegments',
-    ]
-    if (problem === undefined) commands.push([...java, '--print-data-log', '--files', file])
-    else console.error(`No comparison with DumpLogSegments. ${problem}`)
+    const dump = dumpLogSegments([file])
+    if (dump) commands.push(dump)
     const rounds = Array.from({ length: ROUNDS }, () =>
       commands.map((command) => run(command, join(folder, 'out'), count)),
     )

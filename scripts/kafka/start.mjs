@@ -1,9 +1,14 @@
-/** `npm run kafka` runs the real Apache Kafka until Ctrl+C: one broker, or as many as `--brokers` says. */
+/**
+ * `npm run kafka` runs the real Apache Kafka until Ctrl+C: one broker, or as many as `--brokers` says.
+ * `--set NAME=VALUE` changes a setting.
+ */
 // @ts-check
 import { parseArgs } from 'node:util'
 import { startKafka } from './brokers.mjs'
 
-const { values } = parseArgs({ options: { brokers: { type: 'string', default: '1' } } })
+const { values } = parseArgs({
+  options: { brokers: { type: 'string', default: '1' }, set: { type: 'string', multiple: true, default: [] } },
+})
 const interrupted = new Promise((resolve) => {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, resolve)
 })
@@ -11,8 +16,11 @@ const interrupted = new Promise((resolve) => {
 try {
   const brokers = Number(values.brokers)
   if (!Number.isInteger(brokers) || brokers < 1) throw new Error('--brokers takes the number of brokers, 1 or more.')
+  const settings = Object.fromEntries(values.set.map((pair) => pair.split(/=(.*)/)))
+  if (values.set.some((pair) => !pair.includes('='))) throw new Error('--set takes NAME=VALUE.')
   console.log('Starting Apache Kafka. Ctrl+C stops it.')
-  const kafka = await startKafka({ brokers, cancelled: interrupted })
+  const kafka = await startKafka({ brokers, settings, cancelled: interrupted })
+  for (const folder of kafka.storage) console.log(`Log directory: ${folder}`)
   console.log(`Ready: ${kafka.addresses.join(',')}`)
   try {
     await Promise.race([interrupted, kafka.failure])

@@ -2,13 +2,13 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ready } from './clients.mjs'
 
-const TEAMS = ['orders', 'payments', 'stock', 'users', 'search']
+export const TEAMS = ['orders', 'payments', 'stock', 'users', 'search']
 const EVENTS = ['created', 'changed', 'checked', 'closed', 'failed', 'retried', 'merged', 'expired']
 /** The resource type of a topic in IncrementalAlterConfigs. */
 const TOPIC_RESOURCE = 2
 
 /** @param {string} team */
-const topicsOf = (team) => EVENTS.map((event) => `${team}.${event}`)
+export const topicsOf = (team) => EVENTS.map((event) => `${team}.${event}`)
 
 /** Two producers and a group of two. Every second group uses KIP-848. @param {string} team @param {number} index */
 function startTeam(start, team, index) {
