@@ -155,7 +155,7 @@ it('reads the directory itself, while a producer writes and retention deletes', 
       // A read can catch the broker inside a write.
       expect(status).toBe(notes.includes('it ends inside the batch') ? 1 : 0)
     }
-    expect(records.out).toMatch(/zones-0.*north/)
+    expect(records.out).toMatch(/^zones\[0\].*north/m)
     const { coverage, findings, partitions } = JSON.parse(summary.out) as Summary
     expect(coverage.skipped['unreadable-file']).toBeGreaterThan(0)
     expect([findings, partitions.at(-1)]).toMatchObject([[], { topic: 'zones', records: 1 }])
