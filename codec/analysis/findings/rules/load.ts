@@ -5,6 +5,7 @@ import { setBounded } from '../../../conversation/bounded-collections.ts'
 import { formatCount, formatDuration, formatNumber } from '../../../bytes/quantities.ts'
 import type { FrameIndex, Micros } from '../../../conversation/units.ts'
 import { countDeclared } from '../../facts/frame-facts.ts'
+import { PartitionRow } from '../../facts/partition-rows.ts'
 import { fieldPath, type FieldRef } from '../../model/observed.ts'
 import type { Client, Session } from '../../model/parties.ts'
 import { Samples } from '../../model/samples.ts'
@@ -259,9 +260,8 @@ export const hotPartition: FindingRule = ({ model }) => {
       forEachKey(records, (start, end, record) => {
         const hash = hashOf(records, start, end)
         if (sample.votes === 0 && hash !== sample.candidate) [sample.candidate, sample.examples] = [hash, []]
-        const row = record === 0 && hash === sample.candidate && details.rows.find((one) => one === set)
-        if (row)
-          sample.examples = [...sample.examples.slice(0, 1), { frame: index, field: 'Records', place: row.place }]
+        if (record === 0 && hash === sample.candidate && set instanceof PartitionRow && !details.isMalformed)
+          sample.examples = [...sample.examples.slice(0, 1), { frame: index, field: 'Records', place: set.place }]
         sample.votes += hash === sample.candidate ? 1 : -1
         sample.keyed++
       })
