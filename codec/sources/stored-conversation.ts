@@ -1,4 +1,5 @@
 /** A conversation in files: its frames are listed once, and their bytes are read again on demand. */
+import { bisect } from '../bytes/bisect.ts'
 import { FrameList } from '../conversation/frame-list.ts'
 import type { FrameSink } from '../conversation/kafka-stream.ts'
 import { isWholeFile } from '../conversation/listed-spec.ts'
@@ -204,12 +205,6 @@ export class StoredConversation {
   /** A binary search, because each of a broker's files is a part. */
   #partOf(frame: number): IndexedPart {
     const connection = this.list.connection(frame)
-    let low = 0
-    for (let high = this.#parts.length - 1; low < high;) {
-      const middle = (low + high + 1) >> 1
-      if (this.#parts[middle]!.firstConnection <= connection) low = middle
-      else high = middle - 1
-    }
-    return this.#parts[low]!
+    return this.#parts[bisect(1, this.#parts.length, (i) => this.#parts[i]!.firstConnection <= connection) - 1]!
   }
 }
