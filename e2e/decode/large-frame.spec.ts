@@ -1,8 +1,10 @@
 /** What is unusual in a large frame stands out, and its topics keep their names on other pages. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { encodeFrame, hexEncode, ordersMetadata } from '#sources'
+import { encodeFrame, FrameList, hexEncode, ordersMetadata, PcapngWriter } from '#sources'
+import { drop, exchanges, showFrame } from '../support/conversation.ts'
 import { box, pressPaste, verdict } from '../support/paste.ts'
 import { test } from '../support/shared-tab.ts'
+import { expectStored } from '../support/stored-documents.ts'
 
 async function paste(page: Page, ...frames: Uint8Array[]) {
   await page.setViewportSize({ width: 1366, height: 650 })
@@ -34,13 +36,43 @@ test('under-replicated partitions are counted after the errors, and a table has 
   expect(await cell.boundingBox()).toEqual(before)
 })
 
-test('topic names follow a frame into the editor and Compare, and survive a reload', async ({ page }) => {
+test('a capture counts them too', async ({ page }) => {
+  const response = ordersMetadata([{}, { isrNodes: [1] }])
+  const header = { correlationId: Buffer.from(response).readInt32BE(4), clientId: 'c' }
+  const request = encodeFrame({ side: 'request', apiKey: 3, version: 12, header, body: { topics: null } })
+  const [writer, connection] = [new PcapngWriter(), new FrameList().connect()]
+  const packets = [request, response].map((bytes, i) => writer.frame(connection, i === 1, 1.79e15 + i, bytes))
+  await page.goto('decode/')
+  await expect(box(page)).toBeFocused()
+  await drop(page, 'metadata.pcapng', Buffer.concat([writer.head, ...packets]))
+  await exchanges(page).first().click()
+  await showFrame(page, 'Response')
+  await expect(page.locator('.frame-report')).toContainText('1 under-replicated partition: orders-1')
+})
+
+async function openNamedFetch(page: Page) {
   const body = { topics: [{ topicId: 'oKOmqayvsrW4u77BxMfKzQ', partitions: [{ partition: 8 }] }] }
   const header = { correlationId: 8, clientId: 'c' }
   await paste(page, encodeFrame({ side: 'request', apiKey: 1, version: 13, header, body }), ordersMetadata([{}]))
   await expect(field(page, 'TopicId')).toContainText('orders')
   await page.getByRole('button', { name: 'Open in editor' }).click()
   await expect(page).toHaveURL(/api\/Fetch\/.*#/)
+}
+
+test('a recent document has its topic names', async ({ page }) => {
+  await openNamedFetch(page)
+  await page.getByRole('link', { name: 'Wirescope, front page' }).click()
+  await expectStored(page, [/^Fetch v13/, /^Pasted/])
+  await page.reload()
+  await page
+    .getByRole('region', { name: 'Recent documents' })
+    .getByRole('link', { name: /^Fetch v13/ })
+    .click()
+  await expect(field(page, 'TopicId')).toContainText('orders')
+})
+
+test('topic names follow a frame into the editor and Compare, and survive a reload', async ({ page }) => {
+  await openNamedFetch(page)
   await page.reload()
   await expect(field(page, 'TopicId')).toContainText('orders')
 
