@@ -44,9 +44,9 @@ export function clearAnnouncement(): void {
 /** Shows a confirmation, which disappears after its reading time. */
 export const say = (text: string): void => show({ text, isWarning: false, actions: [] })
 
-/** Like `say`, for a text that can stop being true. Returns a function that takes it back. */
-export function sayRetractably(text: string): () => void {
-  say(text)
+/** Like `say` or `warn`, for a text that can stop being true. Returns a function that takes it back. */
+export function sayRetractably(text: string, showText = say): () => void {
+  showText(text)
   const id = shown
   return () => closeMessage(id)
 }

@@ -31,6 +31,23 @@ test('a dropped file that changes is named, and the other records are listed', a
   await expect(records).toContainText('3')
 })
 
+test('a warning about a changed file ends with its selection, and a filter says what it left out', async ({ page }) => {
+  const folder = writeDirectory()
+  await page.goto('?capture=first-steps')
+  await expect(page.getByRole('heading', { name: 'No findings', exact: true })).toBeVisible()
+  await dropFolder(page, folder)
+  await expect(page.getByRole('tab', { name: 'Records' })).toContainText('6')
+  await page.getByRole('tab', { name: 'Batches' }).click()
+  rmSync(`${folder}/paid-0/${ZERO}.log`)
+  const batches = page.getByRole('listbox', { name: 'Batches' }).getByRole('option')
+  await batches.nth(1).click()
+  await expect(page.locator('.message')).toContainText('The selected bytes cannot be read')
+  await batches.last().click()
+  await expect(page.locator('.message')).toHaveCount(0)
+  await page.getByRole('searchbox', { name: 'Filter batches' }).fill('value:absent')
+  await expect(page.locator('.list-empty')).toContainText('were not searched')
+})
+
 test('a served folder opens without the file that has gone', async ({ page }) => {
   const folder = writeDirectory()
   writeFileSync(`${folder}/paid-1/${ZERO}.index`, Buffer.alloc(80_000))
@@ -38,7 +55,9 @@ test('a served folder opens without the file that has gone', async ({ page }) =>
   try {
     rmSync(`${folder}/paid-0/${ZERO}.log`)
     await page.goto(cli.url.href)
-    await expect(page.getByText(`Could not read paid-0/${ZERO}.log: there is no such file.`)).toBeVisible()
+    await expect(
+      page.getByText(`Could not read paid-0/${ZERO}.log: there is no such file. For newer files`),
+    ).toBeVisible()
     await page.getByRole('tab', { name: 'Batches 5' }).click()
     await expect(page.getByRole('option', { name: 'Offset index' })).toContainText('80')
   } finally {

@@ -8,7 +8,7 @@ import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import type { CellLocation, FilterNames, OffsetStrip } from '../../../codec/index.ts'
 import { schemaStore } from '../../document/schema-store.ts'
-import { warn } from '../../ui/messages.ts'
+import { sayRetractably, warn } from '../../ui/messages.ts'
 import type { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
 import type { TapEndpoint } from '../../workers/conversation/live-loader.ts'
 import type { ReaderHost } from '../../workers/conversation/reader-host.ts'
@@ -45,6 +45,8 @@ export class Conversation {
    * automatically.
    */
   #hasSelected = false
+  /** Takes back the warning about a selection that could not be read. */
+  #retractWarning: (() => void) | undefined
   #steps = Promise.resolve()
   #stepOverride: ((by: number) => void) | undefined
 
@@ -106,9 +108,11 @@ export class Conversation {
   ): Promise<void> {
     const { store } = this
     this.#hasSelected = true
+    this.#retractWarning?.()
     store.setState({ selected, record, ...(wanted && { wanted }) })
     const now = await this.#call((reader) => reader.read(selected)).catch((error: unknown) => {
-      if (store.getState().selected === selected) warn(`The selected bytes cannot be read: ${messageOf(error)}`)
+      if (store.getState().selected === selected)
+        this.#retractWarning = sayRetractably(`The selected bytes cannot be read: ${messageOf(error)}`, warn)
       return null
     })
     const { request, response } = (now && this.#seen.get(now.frame)) ?? {}

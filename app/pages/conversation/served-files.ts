@@ -5,6 +5,7 @@ import { createStandIn } from '../../workers/unreadable-file.ts'
 
 const NO_TRANSFER =
   'The transfer stopped, or the browser has no room for the file. Reload, or drop the file on this page.'
+const SERVE_AGAIN = 'For newer files, start wirescope serve again'
 /** A browser opens so many connections to a host. */
 const FILES_AT_ONCE = 6
 
@@ -22,7 +23,7 @@ export async function fetchFiles(signal: AbortSignal): Promise<File[]> {
   async function fetchFile(name: string, index: number): Promise<File> {
     const response = await fetchFromCli(`files/${index}`, { signal })
     const body = await readBody(response)
-    if (response.status === GONE) return createStandIn(name, await body.text())
+    if (response.status === GONE) return createStandIn(name, `${await body.text()}. ${SERVE_AGAIN}`)
     const count = Number(response.headers.get('x-wirescope-zeros'))
     if (!zeros.has(count)) zeros.set(count, new Blob([new Uint8Array(count)]))
     return new File([body, zeros.get(count)!], name)

@@ -177,6 +177,7 @@ export function EmptyListNote({ state }: { readonly state: ConversationState }) 
       ) : (
         <>
           <p>{`No ${state.log ? 'batch' : 'exchange'} matches this filter.`}</p>
+          {'unreadable-file' in state.coverage.skipped && <p>Files that could not be read were not searched.</p>}
           <Button
             variant="line"
             onClick={() => {
