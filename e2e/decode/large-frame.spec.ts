@@ -36,8 +36,8 @@ test('under-replicated partitions are counted after the errors, and a table has 
   expect(await cell.boundingBox()).toEqual(before)
 })
 
-test('a capture counts them too', async ({ page }) => {
-  const response = ordersMetadata([{}, { isrNodes: [1] }])
+test('a capture counts them too, and steps through its errors', async ({ page }) => {
+  const response = ordersMetadata([{ errorCode: 3 }, { isrNodes: [1] }, { errorCode: 3 }])
   const header = { correlationId: Buffer.from(response).readInt32BE(4), clientId: 'c' }
   const request = encodeFrame({ side: 'request', apiKey: 3, version: 12, header, body: { topics: null } })
   const [writer, connection] = [new PcapngWriter(), new FrameList().connect()]
@@ -48,6 +48,11 @@ test('a capture counts them too', async ({ page }) => {
   await exchanges(page).first().click()
   await showFrame(page, 'Response')
   await expect(page.locator('.frame-report')).toContainText('1 under-replicated partition: orders-1')
+  await page.getByRole('button', { name: '1 under-replicated' }).click()
+  for (const partition of [0, 2, 0]) {
+    await page.locator('.frame-report').getByRole('button', { name: 'UNKNOWN_TOPIC_OR_PARTITION' }).click()
+    await expect(page.locator('.inspector .crumbs')).toHaveText(`orders-${partition} / ErrorCode`)
+  }
 })
 
 async function openNamedFetch(page: Page) {

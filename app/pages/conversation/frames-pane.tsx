@@ -34,6 +34,7 @@ import { findMeant } from './find-meant.ts'
 import { lacksEnd, startsNoFrame } from './frame-documents.ts'
 import { OmittedRecords, OtherCandidates } from './other-candidates.tsx'
 import { ShareFrames } from '../../features/share/share-frames.tsx'
+import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useView } from '../../ui/view-store.ts'
 import { usePageGrowth } from './use-page-growth.ts'
 import { useReportLines } from './use-report-lines.tsx'
@@ -69,9 +70,8 @@ interface FramesPaneProps extends Pick<
   readonly wrapInspector?: (inspector: ReactNode) => ReactNode
 }
 
-/** A capture has the errors of an exchange above its pane already. */
 const useListedReports = (frames: readonly JudgedFrame[], options: ReportOptions): readonly JudgedFrame[] =>
-  useReportLines(frames, { ...options, showsErrors: false, showsLabels: false }).reported
+  useReportLines(frames, { ...options, showsLabels: !useMedia(NARROW) }).reported
 
 export function FramesPane({
   frames,

@@ -20,15 +20,15 @@ import './paste/report-line.css'
 const ReportLine = lazyPart(async () => (await import('./paste/report-line.tsx')).ReportLine, 'The summary')
 
 /** Undefined for a malformed frame, whose values can be misread. */
-function useReport({ shown, verdict, isStale }: JudgedFrame, showsErrors: boolean): FrameReport | undefined {
+function useReport({ shown, verdict, isStale }: JudgedFrame): FrameReport | undefined {
   const layout = useDocument(shown.document, (state) => state.layout)
   const isJudgedSound = verdict.level !== 'error' && isStale !== true
   return useMemo(() => {
     const { side } = layout.subject
     if (!side || !isJudgedSound || layout.problems.some(({ severity }) => isBroken(severity))) return undefined
-    const errors = showsErrors && side === 'response' ? outlineFrame(layout).errors : []
+    const errors = side === 'response' ? outlineFrame(layout).errors : []
     return { layout, errors, underReplicated: listUnderReplicated(layout) }
-  }, [layout, isJudgedSound, showsErrors])
+  }, [layout, isJudgedSound])
 }
 
 /** Undefined if nothing is unusual. */
@@ -52,17 +52,13 @@ function withReport({ verdict, shown, openVersions }: JudgedFrame, report: Frame
 }
 
 interface LineOptions extends ReportOptions {
-  readonly showsErrors: boolean
   /** Whether a frame with nothing unusual has its label. */
   readonly showsLabels: boolean
 }
 
 /** The frames with their lines, and the report of the current one. */
-export function useReportLines(
-  frames: readonly JudgedFrame[],
-  { current, isBoth, showsErrors, showsLabels }: LineOptions,
-) {
-  const [first, last] = [useReport(frames[0]!, showsErrors), useReport(frames.at(-1)!, showsErrors)]
+export function useReportLines(frames: readonly JudgedFrame[], { current, isBoth, showsLabels }: LineOptions) {
+  const [first, last] = [useReport(frames[0]!), useReport(frames.at(-1)!)]
   const reported = useMemo(
     () =>
       frames.map((frame, index): JudgedFrame => {

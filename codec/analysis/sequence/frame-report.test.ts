@@ -3,6 +3,7 @@ import {
   decodeFrame,
   describeReport,
   encodeFrame,
+  encodeRecords,
   errorExample,
   exampleFrame,
   getApi,
@@ -111,4 +112,31 @@ it('escapes and shortens names', () => {
 it('says "each" of a count that several partitions share, and not of other values', async () => {
   const layout = decodeFrame(await largeFetch(3), { side: 'response', apiKey: 1, version: 12 })
   expect(textOf(labelFrame(layout))).toBe('orders [100, 101, 102], 2 records each, HighWatermark 2')
+})
+
+it.each([
+  [1, /assigned t0 \[0, 1\]$/],
+  [8, /assigned 16 partitions of 8 topics: t0 /],
+  [500, /assigned 1,000 partitions of 500 topics: t0 /],
+])('labels an assignment of %i topics', (length, label) => {
+  const topicId = 'oKOmqayvsrW4u77BxMfKzQ'
+  const body = { assignment: { topicPartitions: Array.from({ length }, () => ({ topicId, partitions: [0, 1] })) } }
+  const spec = { side: 'response', apiKey: 68, version: 1 } as const
+  expect(textOf(labelFrame(decodeFrame(encodeFrame({ ...spec, body }), spec))).replace(/oKOm\S+/, 't0')).toMatch(label)
+})
+
+it.each([
+  [3, 150_000, /^orders \[0, 1, 2\], 1 record each/],
+  [500, 150_000, /^orders-499 \(150 kB\), 1 record; 499 more partitions/],
+  [500, 1000, /^orders-0, /],
+])('labels a write to %i partitions whose last has %i bytes', async (length, size, label) => {
+  const [small, large] = await Promise.all(
+    [1, size].map((n) => encodeRecords([{ records: [{ key: null, value: new Uint8Array(n) }] }])),
+  )
+  const partitionData = Array.from({ length }, (_, index) => ({
+    index,
+    records: index === length - 1 ? large! : small!,
+  }))
+  const body = { topicData: [{ name: 'orders', partitionData }] }
+  expect(textOf(labelFrame(decodeFrame(encodeFrame({ side: 'request', apiKey: 0, version: 9, body }))))).toMatch(label)
 })

@@ -1,4 +1,6 @@
 /** The pickers that find and name a frame's topics and partitions. */
+import { sumOf } from '../../bytes/lists.ts'
+import { formatCount, formatSize } from '../../bytes/quantities.ts'
 import { findTopicRow } from '../../edit/find-element-key.ts'
 import { PARTITION_FIELDS } from '../../schema/identifying-fields.ts'
 import { formatAssignment } from '../model/members.ts'
@@ -74,6 +76,12 @@ function withEach(part: LabelPart, i: number, parts: readonly LabelPart[]): Labe
   return isCountedNoun ? text(`${part.text} each`) : part
 }
 
+const sizeOf = ({ layout }: PickContext, row: number): number => layout.end(row) - layout.start(row)
+
+/** Among too many partitions to name, the one that takes most of the frame. */
+const findLargest = (context: PickContext, all: readonly NamedPartition[]): NamedPartition | undefined =>
+  all.length > MAX_NUMBERS ? all.find(({ row }) => sizeOf(context, row) > sizeOf(context, 0) / 2) : undefined
+
 /** `orders-2, 1 record` or `orders [0, 1] at 5`: applies the pickers to the partitions with the highest rank. */
 export const partitions =
   (...picks: readonly Picker[]): Picker =>
@@ -85,6 +93,15 @@ export const partitions =
     const picked = chosen.slice(0, MAX_NUMBERS).map(({ row }) => pickAll(picks, { ...context, row }))
     const withLabel = (label: LabelPart[], parts: LabelPart[]): LabelPart[] =>
       join([label, parts], parts[0]?.text === 'at ' ? ' ' : ', ')
+    const largest = findLargest(context, chosen)
+    if (largest) {
+      const { row } = largest
+      const label = [namePartition(context, largest), text(` (${formatSize(sizeOf(context, row))})`)]
+      return [
+        ...withLabel(label, pickAll(picks, { ...context, row })),
+        text(`; ${formatCount(chosen.length - 1, 'more partition')}`),
+      ]
+    }
     const [first] = chosen
     const areAlike = picked.every(
       (parts, i) => chosen[i]!.topic === first!.topic && textOf(parts) === textOf(picked[0]!),
@@ -123,6 +140,17 @@ export const fieldsAt =
 
 const textOf = (parts: LabelPart[]): string => labelText({ frame: -1, parts })
 
+const PARTITION_LIST = /^Partition(s|Indexes)$/
+
+/** `51 partitions of 8 topics: `, if a label cannot name all topics. */
+function countAssigned(context: PickContext, structs: readonly number[]): LabelPart[] {
+  const { layout } = context
+  if (structs.length <= MAX_ITEMS || findTopicRow(layout, structs[0]!) === undefined) return []
+  const arrays = structs.map((struct) => childNamed(context, struct, PARTITION_LIST)).filter((row) => row >= 0)
+  const count = sumOf(arrays, (array) => childrenOf(context, array, 'element').length)
+  return [text(`${formatCount(count, 'partition')} of ${formatCount(structs.length, 'topic')}: `)]
+}
+
 /** `orders [0, 1]`, from an array of topics that each have an array of partitions. An empty one is `[]`. */
 export const assignment =
   (names: string, before = '', showsEmpty = true): Picker =>
@@ -130,8 +158,9 @@ export const assignment =
     const { layout } = context
     const row = find(context, names)
     if (row < 0 || layout.value(row) === null || (layout.value(row) === 0 && !showsEmpty)) return []
-    const items = childrenOf(context, row, 'element').map((struct) => {
-      const array = childNamed(context, struct, /^Partition(s|Indexes)$/)
+    const structs = childrenOf(context, row, 'element')
+    const items = structs.map((struct) => {
+      const array = childNamed(context, struct, PARTITION_LIST)
       const numbers = array < 0 ? [] : childrenOf(context, array, 'element').map((one) => Number(layout.value(one)))
       const sorted = numbers.sort((a, b) => a - b)
       const ranges =
@@ -143,6 +172,7 @@ export const assignment =
     })
     return [
       ...(before === '' ? [] : [text(`${before} `)]),
+      ...countAssigned(context, structs),
       ...(items.length === 0 ? [valueAt(context, row, '[]')] : list(items, items.length, ', ')),
     ]
   }

@@ -73,9 +73,10 @@ function Part({ kind, text, path, document, report }: LabelPart & Pick<ReportLin
   )
 }
 
-/** The count of under-replicated partitions leads to the first, and from each of them to the next. */
-function findNextPath({ layout, underReplicated: rows }: FrameReport, path: string): string {
-  if (layout.row(path) !== rows[0]) return path
+/** An error, or the count of under-replicated partitions, leads to the first, and from each of them to the next. */
+function findNextPath({ layout, errors, underReplicated }: FrameReport, path: string): string {
+  const rows = [errors.map(({ row }) => row), underReplicated].find(([first]) => first === layout.row(path))
+  if (!rows) return path
   const current = rows.indexOf(layout.row(selectionStore.getState().selected?.path ?? ''))
   return layout.path(rows[(current + 1) % rows.length]!)
 }

@@ -16,7 +16,7 @@ import { useAnnouncement } from './use-announcement.ts'
 export function useReports(frames: readonly JudgedFrame[], { current, isBoth }: ReportOptions): readonly JudgedFrame[] {
   const isInList = usePaste(({ found }) => found !== null && hasList(found))
   const showsLabels = !useMedia(NARROW) && !isInList
-  const { reported, report } = useReportLines(frames, { current, isBoth, showsErrors: true, showsLabels })
+  const { reported, report } = useReportLines(frames, { current, isBoth, showsLabels })
   useArrivalOnError(frames[current]!, report)
   useCauseAnnouncement([frames[current]!, ...frames])
   return reported
