@@ -106,10 +106,13 @@ it.each(someOf([...CAPTURES.keys()], (name) => name in TOTALS || name in topicId
   },
 )
 
-it.each(['topic:ord', 'orders', `topic:${ORDERS_ID}`])('filters again when a name comes late: %s', async (filter) => {
-  const page = await openPage(topicIdCaptures.namedLate(), filter)
-  expect(await page.settle()).toMatchObject({ counted: 2, matches: 3, searchNotes: [], unnamedTopics: [] })
-})
+it.each(['topic:ord', 'orders', `topic:${ORDERS_ID}`, ORDERS_ID])(
+  'filters again when a name comes late: %s',
+  async (filter) => {
+    const page = await openPage(topicIdCaptures.namedLate(), filter)
+    expect(await page.settle()).toMatchObject({ counted: 2, matches: 3, searchNotes: [], unnamedTopics: [] })
+  },
+)
 
 it('takes names from the user, before and after reading', async () => {
   const names = new Map([[ORDERS_ID, 'orders']])
