@@ -52,6 +52,7 @@ test('a capture counts them too, and steps through its errors', async ({ page })
   for (const partition of [0, 2, 0]) {
     await page.locator('.frame-report').getByRole('button', { name: 'UNKNOWN_TOPIC_OR_PARTITION' }).click()
     await expect(page.locator('.inspector .crumbs')).toHaveText(`orders-${partition} / ErrorCode`)
+    await expect(page.locator('[data-position]')).toHaveAttribute('data-position', `${partition / 2 + 1}/2`)
   }
 })
 

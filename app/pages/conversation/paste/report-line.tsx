@@ -9,7 +9,7 @@ import {
   stateReport,
 } from '../../../../codec/index.ts'
 import type { ByteDocument } from '../../../document/byte-document.ts'
-import { selectionStore } from '../../../document/selection.ts'
+import { selectionStore, useSelection } from '../../../document/selection.ts'
 import { Phrase } from '../../../ui/phrase.tsx'
 import { useAnnouncement } from './use-announcement.ts'
 
@@ -20,6 +20,10 @@ export interface ReportLineProps {
   readonly place: 'heading' | 'verdict'
   readonly lacksRecords: boolean
 }
+
+type PartProps = LabelPart & Pick<ReportLineProps, 'document' | 'report'>
+
+const select = ({ id }: ByteDocument, path: string): void => selectionStore.getState().select(id, path, 'inspector')
 
 const joinParts = (parts: readonly LabelPart[]): string => parts.map(({ text }) => text).join('')
 
@@ -51,20 +55,16 @@ export function ReportLine({ document, report, place, lacksRecords }: ReportLine
  * Only what is unusual is a tab stop: a label can have a dozen values, and the tree has them all. Those are inline text, so that
  * the line's ellipsis can fall inside one.
  */
-function Part({ kind, text, path, document, report }: LabelPart & Pick<ReportLineProps, 'document' | 'report'>) {
+function Part({ kind, text, path, document, report }: PartProps) {
   if (path === undefined) return <Phrase>{text}</Phrase>
   const word = text.trimEnd()
   const isButton = kind === 'error' || kind === 'routine'
-  const select = (): void =>
-    selectionStore.getState().select(document.id, isButton ? findNextPath(report, path) : path, 'inspector')
   return (
     <>
       {isButton ? (
-        <button type="button" className={kind === 'error' ? 'is-failure' : undefined} translate="no" onClick={select}>
-          {word}
-        </button>
+        <Stepper document={document} report={report} path={path} text={word} kind={kind} />
       ) : (
-        <span translate="no" role="button" tabIndex={-1} onClick={select}>
+        <span translate="no" role="button" tabIndex={-1} onClick={() => select(document, path)}>
           {word}
         </span>
       )}
@@ -74,9 +74,18 @@ function Part({ kind, text, path, document, report }: LabelPart & Pick<ReportLin
 }
 
 /** An error, or the count of under-replicated partitions, leads to the first, and from each of them to the next. */
-function findNextPath({ layout, errors, underReplicated }: FrameReport, path: string): string {
-  const rows = [errors.map(({ row }) => row), underReplicated].find(([first]) => first === layout.row(path))
-  if (!rows) return path
-  const current = rows.indexOf(layout.row(selectionStore.getState().selected?.path ?? ''))
-  return layout.path(rows[(current + 1) % rows.length]!)
+function Stepper({ kind, text, path, document, report }: PartProps & { readonly path: string }) {
+  const { layout, errors, underReplicated } = report
+  const own = layout.row(path)
+  const rows = [errors.map(({ row }) => row), underReplicated].find(([first]) => first === own) ?? [own]
+  const current = useSelection(({ selected }) =>
+    selected?.document === document.id ? rows.indexOf(layout.row(selected.path)) : -1,
+  )
+  const step = (): void => select(document, layout.path(rows[(current + 1) % rows.length]!))
+  return (
+    <button type="button" className={kind === 'error' ? 'is-failure' : undefined} translate="no" onClick={step}>
+      {text}
+      {rows.length > 1 && current >= 0 && <span aria-hidden data-position={`${current + 1}/${rows.length}`} />}
+    </button>
+  )
 }
