@@ -56,6 +56,14 @@ test('a capture counts them too, and steps through its errors', async ({ page })
   }
 })
 
+test('the line names the error that it has stepped to', async ({ page }) => {
+  await paste(page, ordersMetadata([{ errorCode: 3 }, {}, { errorCode: 9 }]))
+  const line = page.locator('.frame-report')
+  await expect(line.locator('[data-position]')).toHaveAttribute('data-position', '1/2')
+  await line.locator('button').click()
+  await expect(line).toContainText('REPLICA_NOT_AVAILABLE for orders-2, and 1 more')
+})
+
 async function openNamedFetch(page: Page) {
   const body = { topics: [{ topicId: 'oKOmqayvsrW4u77BxMfKzQ', partitions: [{ partition: 8 }] }] }
   const header = { correlationId: 8, clientId: 'c' }

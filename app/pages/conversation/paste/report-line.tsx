@@ -27,14 +27,30 @@ const select = ({ id }: ByteDocument, path: string): void => selectionStore.getS
 
 const joinParts = (parts: readonly LabelPart[]): string => parts.map(({ text }) => text).join('')
 
+/** -1 if none of the rows is selected. */
+const useSelectedIndex = ({ id }: ByteDocument, { layout }: FrameReport, rows: readonly number[]): number =>
+  useSelection(({ selected }) => (selected?.document === id ? rows.indexOf(layout.row(selected.path)) : -1))
+
+/** The line names one error and its subject. Beside a position, that must be the selected one. */
+const beginAtError = (report: FrameReport, index: number): FrameReport => ({
+  ...report,
+  errors: [...report.errors.slice(index), ...report.errors.slice(0, index)],
+})
+
 export function ReportLine({ document, report, place, lacksRecords }: ReportLineProps) {
-  const unusual = useMemo(() => describeReport(report), [report])
+  const current = useSelectedIndex(
+    document,
+    report,
+    report.errors.map(({ row }) => row),
+  )
+  const shown = useMemo(() => beginAtError(report, Math.max(current, 0)), [report, current])
+  const unusual = useMemo(() => describeReport(shown), [shown])
   const isUnusual = unusual.length > 0
   const isSentence = isUnusual && place === 'verdict'
   const parts = useMemo(() => {
-    if (!isUnusual) return labelFrame(report.layout, lacksRecords)
-    return isSentence ? stateReport(report) : unusual
-  }, [report, unusual, isUnusual, isSentence, lacksRecords])
+    if (!isUnusual) return labelFrame(shown.layout, lacksRecords)
+    return isSentence ? stateReport(shown) : unusual
+  }, [shown, unusual, isUnusual, isSentence, lacksRecords])
   const name = specLabel(document.store.getState().spec)
   useAnnouncement(document, isUnusual ? joinParts(stateReport(report, name)) : undefined)
   if (parts.length === 0) return null
@@ -77,10 +93,8 @@ function Part({ kind, text, path, document, report }: PartProps) {
 function Stepper({ kind, text, path, document, report }: PartProps & { readonly path: string }) {
   const { layout, errors, underReplicated } = report
   const own = layout.row(path)
-  const rows = [errors.map(({ row }) => row), underReplicated].find(([first]) => first === own) ?? [own]
-  const current = useSelection(({ selected }) =>
-    selected?.document === document.id ? rows.indexOf(layout.row(selected.path)) : -1,
-  )
+  const rows = [errors.map(({ row }) => row), underReplicated].find((all) => all.includes(own)) ?? [own]
+  const current = useSelectedIndex(document, report, rows)
   const step = (): void => select(document, layout.path(rows[(current + 1) % rows.length]!))
   return (
     <button type="button" className={kind === 'error' ? 'is-failure' : undefined} translate="no" onClick={step}>
