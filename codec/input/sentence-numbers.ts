@@ -6,7 +6,9 @@
  *     36 bytes written    a sentence       70697473 group    a field, written like its neighbour
  */
 import { concat } from '../bytes/byte-arrays.ts'
+import { hexDecode } from '../bytes/hex.ts'
 import type { Range } from '../bytes/range.ts'
+import { decodePlain } from '../frame/decode.ts'
 import { endsInLength, type FieldLine, hasLabel, readFieldLine } from './by-field/field-line.ts'
 import { isProven, ZERO_BYTES } from './proof.ts'
 import type { SourceText } from './source-text.ts'
@@ -39,6 +41,8 @@ const ANY_BYTES = new RegExp(`${ZERO_BYTES.source}|${SEVERAL_BYTES.source}`, 'i'
 const MAX_NEIGHBOUR_LINES = 6
 /** Shorter lines of one width can be fields. */
 const MIN_ROW_BYTES = 8
+/** The bytes in a row of most dumps, and of `xxd -p`. */
+const USUAL_ROW_BYTES = [16, 32, 30]
 
 export function findSentenceNumbers(source: SourceText): SentenceNumber[] {
   const numbers = findDoubtfulNumbers(source)
@@ -81,7 +85,7 @@ class Surroundings {
     const hasNotesBelow = below[0] !== undefined && this.#gapBeforeNote(below[0]) !== undefined
     if (place === 'before-unit') return isEnclosed && hasNotesBelow
     if (place === 'before-mark' && !this.#haveBytesEnded(number)) return true
-    if (isEnclosed || (own && (this.#followsItsLength(own) || this.#completesRows(own)))) return true
+    if (isEnclosed || (own && this.#followsItsLength(own)) || this.#completesRows(number)) return true
     // A line of code that assigns a byte has no label.
     if (place === 'after-label') return !own || !hasLabel(own) || [...above, ...below].filter(hasLabel).length > 1
     const gap = this.#gapBeforeWords(line, number.end) ?? ''
@@ -146,11 +150,15 @@ class Surroundings {
     return rows.reverse()
   }
 
-  /** Proof counts only if it is hardly chance: all rows are full, so that one more is due, or the number is an int32. */
-  #completesRows(own: FieldLine): boolean {
-    const rows = this.#rowsAbove(own.line)
-    const isDue = (rows.length > 1 && areOfOneWidth(rows)) || own.sink.length === 4
-    return isDue && !hasLabel(own) && isProven(concat([...rows, own.sink.view()]))
+  /** Proof counts only if it is hardly chance: one more row is due, the number is an int32, or its note names its field. */
+  #completesRows({ line, start, end, place }: DoubtfulNumber): boolean {
+    const { source } = this
+    const own = place === 'after-label' ? null : hexDecode(source.text.slice(start, end))
+    if (!own) return false
+    const rows = this.#rowsAbove(line)
+    const bytes = concat([...rows, own])
+    if (!isProven(bytes)) return false
+    return areFull(rows) || own.length === 4 || namesLastField(source.text.slice(end, source.lineEnd(line)), bytes)
   }
 
   /** Whether a short row or a blank line has ended the rows above, or the number counts their bytes. */
@@ -164,3 +172,13 @@ class Surroundings {
 }
 
 const areOfOneWidth = (rows: readonly Uint8Array[]): boolean => rows.every(({ length }) => length === rows[0]!.length)
+
+const areFull = (rows: readonly Uint8Array[]): boolean =>
+  rows.length === 1 ? USUAL_ROW_BYTES.includes(rows[0]!.length) : areOfOneWidth(rows)
+
+/** As `timeout` names TimeoutMs. Only a request says by itself which fields it has. */
+function namesLastField(note: string, frame: Uint8Array): boolean {
+  const layout = decodePlain(frame, { format: 'size+header+body', side: 'request' })
+  const [firstWord] = /^[A-Z][a-z]{3,}/.exec(layout.shape(layout.rowCount - 1).name) ?? []
+  return firstWord !== undefined && new RegExp(String.raw`\b${firstWord}`, 'i').test(note)
+}

@@ -32,6 +32,7 @@ const SENTENCES = [
   '36 of 64 were read',
   '136 байт отправлено',
   '9092 is the port',
+  '30 seconds later it closes',
   '50% of them fail',
   'Correlation id: 1870000042',
   'size: 36\nport: 9092',
@@ -70,6 +71,9 @@ describe('a number stays a byte', () => {
     ['alone on its line', `${spaced(TRUNCATED)}\n30\nand then it stops`],
     ['before a comment', `${spaced(TRUNCATED)}\n30 # the last one`],
     ['below full rows that lack it', `${inRows(12, (row) => hexEncode(row, ' '))(SOUND)} is the end`],
+    ['before a full stop, below such rows', `${inRows(12, (row) => hexEncode(row, ' '))(SOUND)}. Any ideas?`],
+    ['before the name of its field', `${spaced(TRUNCATED)}\n30 low byte of timeout`],
+    ['with two bytes of that field', `${SOUND.slice(0, -4)}\n7530 timeout`],
     ['below fields with such notes', fields.map((field) => `${field} my note`).join('\n')],
     ['below fields with labels', fields.map((field) => `next: ${field}`).join('\n')],
     ['in a decimal list', `[${hexDecode(TRUNCATED)!.join(', ')},\n48, the last one\n]`],
@@ -80,6 +84,7 @@ describe('a number stays a byte', () => {
   it.each([
     ['among other fields', '00 00 00 0a\n00 12\n00 00\n12345678 my id\nff ff'],
     ['as the int32 that a frame lacks', '00000016 00140003 00000023 00046b696c6e\n00000000\n12345678 timeout'],
+    ['below one full row', '0000001d00140001000000010003636c690000000100066f7264657273000075\n30 is the dump'],
     ['as a name behind its length', '00000028 000a0000 00000024 00046b696c6e\n0003\n706974 group'],
   ])('%s', (_, text) => {
     expect(read(text)).toBe(text.replace(/ [g-z].*|\s/g, ''))
