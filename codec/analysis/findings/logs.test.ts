@@ -23,7 +23,7 @@ it.each([
   expect(findings[0]!.message).not.toContain('slow disk')
   expect(findings.map(({ code }) => code)).not.toContain('offsets-skipped')
   const aboutDeposits = findings.filter(({ client }) => client === 'deposit-api')
-  expect(aboutDeposits.filter(({ message }) => /It succeeded|request succeeded/.test(message))).toEqual([])
+  expect(aboutDeposits.filter(({ message }) => /request succeeded/.test(message))).toEqual([])
 })
 
 it.each([

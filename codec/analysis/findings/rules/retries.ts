@@ -126,7 +126,8 @@ function describeRetries(
   const isLong = delay >= LONG_RECOVERY_MICROS
   const after = error?.name ?? 'no response'
   const retried = `${client.name} retried ${apiName(apiKey)} ${formatTimes(frames.length)} after ${after}${isLong ? `, for ${formatDuration(delay)}` : ''}.`
-  const success = isIdempotent && !error ? ' It is idempotent, so the broker stored the batch once.' : ' It succeeded.'
+  const success =
+    isIdempotent && !error ? ' It is idempotent, so the broker stored the batch once.' : ' A later request succeeded.'
   const advice = error
     ? adviseOnError(error, apiKey, client)
     : 'Check the broker and the network, and {responseTimeout}.'
