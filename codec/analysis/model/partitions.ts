@@ -155,6 +155,11 @@ export class Partitions {
     return [...new Set(this.#topics.values())]
   }
 
+  /** @internal */
+  get absentTopics(): readonly TopicEnd[] {
+    return this.#ends.absent
+  }
+
   *[Symbol.iterator](): Generator<Partition> {
     for (const { partitions } of this.topics) yield* partitions.values()
   }
@@ -184,6 +189,7 @@ export class Partitions {
   takeResponse(frame: SeenFrame): void {
     const { apiKey, details, asked } = frame
     if (apiKey === API.Metadata && this.#ends.isAnyGone) this.#handleReturns(frame)
+    if (apiKey === API.Metadata) this.#handleUnknownTopics(frame)
     this.#ends.dateRenewals(frame.index)
     if (apiKey === API.DeleteTopics && asked) this.#handleDeletion(frame, asked.facts.topics)
     for (let i = 0; i < details.rows.length; i++) {
@@ -200,6 +206,16 @@ export class Partitions {
     for (const name of names) {
       if (failedTopics?.includes(name) ?? errors.length > 0) continue
       this.#ends.addDeletion(frame, this.#topicOf(this.reader.idOfTopic(this.reader.topics.nameOf(name))))
+    }
+  }
+
+  #handleUnknownTopics(frame: SeenFrame): void {
+    const { failedTopics = [], errors } = frame.facts
+    // With several error codes, the facts do not say which topic has which.
+    if (errors.some(({ code }) => code !== ERROR.UNKNOWN_TOPIC_OR_PARTITION)) return
+    for (const name of failedTopics) {
+      const topic = this.findTopic(name)
+      if (topic?.partitions.size) this.#ends.addAbsence(frame, topic, this.reader.topics.unnamed)
     }
   }
 

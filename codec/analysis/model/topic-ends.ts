@@ -10,7 +10,7 @@ import type { FieldRef } from './observed.ts'
 import type { Partition, Topic } from './partitions.ts'
 import type { SeenFrame } from './seen-frame.ts'
 
-/** A topic that DeleteTopics has removed, or whose name has got another id. */
+/** A topic that DeleteTopics has removed, whose name has got another id, or that Metadata no longer has. */
 export interface TopicEnd {
   readonly topic: Topic
   readonly deletion: { readonly request: number; readonly response: number } | undefined
@@ -18,6 +18,8 @@ export interface TopicEnd {
   renewal: FrameIndex | undefined
   /** The first Produce or Fetch response that no longer knew it. */
   denial?: FieldRef | undefined
+  /** Without deletion and renewal: the first Metadata response that no longer knew it. */
+  readonly absence?: FrameIndex
   /** When a Produce, a Fetch or a commit last succeeded on it, and whether that was shortly before. */
   readonly lastUsed: Micros
   readonly wasInUse: boolean
@@ -56,9 +58,15 @@ export class TopicEnds {
   readonly #guesses = new Map<Topic, { readonly end: TopicEnd; readonly partitions: Topic['partitions'] }>()
   /** The denied topics whose offsets have started over since, which proves their end. */
   readonly #restarted = new Set<Topic>()
+  /** The ends of topics that Metadata has not listed again. Unlike those in `all`, any sign of life withdraws them. */
+  readonly #absent = new Map<Topic, TopicEnd>()
+
+  get absent(): TopicEnd[] {
+    return [...this.#absent.values()].filter(({ topic }) => !this.#deleted.has(topic))
+  }
 
   get isAnyGone(): boolean {
-    return this.#denied.size + this.#deleted.size > 0
+    return this.#denied.size + this.#deleted.size + this.#absent.size > 0
   }
 
   isGone(topic: Topic): boolean {
@@ -71,6 +79,28 @@ export class TopicEnds {
     const end = { topic, deletion: { request, response: index }, renewal: undefined, lastUsed, wasInUse }
     pushBounded(this.all, end)
     this.#deleted.set(topic, end)
+  }
+
+  /** Consumes a topic that a Metadata response does not know, although requests have named its partitions. */
+  addAbsence({ index, time, session }: SeenFrame, topic: Topic, unnamed: ReadonlySet<string>): void {
+    if (this.#absent.has(topic)) return
+    const isRecent = (one: Topic): boolean => lastUseOf(one) > time - MAX_IDLE_MICROS
+    // A capture that begins in mid-stream can know the topic's use only by its id.
+    const served =
+      this.#denied.has(topic) || isRecent(topic)
+        ? topic
+        : [...this.#denied.keys()].find((one) => unnamed.has(one.name) && isRecent(one))
+    const lastUsed = served ? lastUseOf(served) : -Infinity
+    const mayHaveRestarted = session.firstResponse > lastUsed && !session.connection.isOlderThanCapture
+    if (!served || mayHaveRestarted) return
+    this.#absent.set(topic, {
+      topic,
+      deletion: undefined,
+      renewal: undefined,
+      absence: index,
+      lastUsed,
+      wasInUse: true,
+    })
   }
 
   /** Call it before the topic loses its partitions. */
@@ -88,6 +118,7 @@ export class TopicEnds {
     this.#denied.delete(topic)
     this.#deleted.delete(topic)
     this.#restarted.delete(topic)
+    this.#absent.delete(topic)
     this.#renewed.push(end)
   }
 
@@ -98,6 +129,7 @@ export class TopicEnds {
 
   /** Consumes a topic of a Metadata response. Without topic ids, it is new if it was gone; returns whether it is. */
   takeListing(frame: SeenFrame, topic: Topic): boolean {
+    this.#absent.delete(topic)
     if (!this.#isLongGone(frame, topic)) return false
     if (frame.list.version(frame.index) < METADATA_WITH_IDS) return true
     this.#denied.delete(topic)
@@ -107,6 +139,7 @@ export class TopicEnds {
   /** Consumes a row of a Produce or Fetch response. If it disproves an end, returns the partitions from before that. */
   takeRow(frame: SeenFrame, partition: Partition, row: PartitionRow): Topic['partitions'] | undefined {
     const { topic, index, lastUsed } = partition
+    if (row.error === 0) this.#absent.delete(topic)
     // On a newer connection, it can be a broker that has restarted and lacks its metadata.
     const isDenial = row.error === ERROR.UNKNOWN_TOPIC_OR_PARTITION && frame.session.firstResponse <= lastUsed
     if (isDenial && !this.#denied.has(topic))
