@@ -363,3 +363,38 @@ test.describe('1.4.0', () => {
     await expect(page.locator('.ascii').first()).toBeVisible()
   })
 })
+
+test.describe('1.5.0', () => {
+  type Entry = Readonly<{ url: string; state: object }>
+  const site = readJson('1.5.0', 'site.json') as Record<'editorEntry' | 'compareEntry', Entry> & { text: string }
+  const topicId = 'body.Topics[0].TopicId'
+
+  async function openEntry(page: Page, entry: Entry): Promise<void> {
+    await page.goto('robots.txt')
+    await page.evaluate(({ state, url }) => history.replaceState(state, '', url), entry)
+    await page.reload()
+  }
+
+  freshTest('a paste that is stored as a string opens with its text and its edit', async ({ page }) => {
+    await openStored(page, /^Pasted bytes/, '1.5.0')
+    await expect(box(page)).toHaveValue(site.text)
+    await expect(page.getByRole('treeitem', { name: /^MaxWaitMs\b.*250/, selected: true })).toBeVisible()
+  })
+
+  freshTest('a stored edit has its topic names', async ({ page }) => {
+    await openStored(page, /^Fetch v13/, '1.5.0')
+    await expectValue(page, 'request', 'body.MaxWaitMs', '750')
+    await expect(row(page, 'request', topicId)).toContainText('parcels')
+  })
+
+  freshTest('a history entry of the editor has its topic names', async ({ page }) => {
+    await openEntry(page, site.editorEntry)
+    await expect(row(page, 'request', topicId)).toContainText('parcels')
+  })
+
+  freshTest('a history entry of Compare has its topic names', async ({ page }) => {
+    await openEntry(page, site.compareEntry)
+    await page.getByRole('button', { name: 'All fields' }).click()
+    await expect(page.locator('.aligned-name').first()).toHaveText('parcels')
+  })
+})

@@ -1,6 +1,8 @@
 /** Command lines and files of earlier releases still give the same results. */
 import { readFileSync, statSync } from 'node:fs'
+import { posix } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { FileError } from '../../../cli/process/command.ts'
 import { listFolder } from '../../../cli/process/folders.mjs'
 import { runWith } from '../../../cli/testing/fake-io.ts'
 import type { Io } from '../../../cli/process/io.ts'
@@ -14,7 +16,7 @@ import {
   withCurrentPaths,
 } from './fixtures.ts'
 
-type RecordedRun = { command: string; input: string; status: number } & (
+type RecordedRun = { command: string; input: string; goneFiles?: string[]; status: number } & (
   | { json: unknown }
   | { stdout: string }
   | { contains: string }
@@ -47,18 +49,23 @@ const withAnyWording = (json: unknown): object =>
     PROSE.has(key) && typeof value === 'string' ? expect.any(String) : value,
   ) as object
 
-/** Reads named files from the repository, and `input` as standard input. */
-function withFiles(input: string): Partial<Io> {
-  const read = (name = '-') => Promise.resolve(new Uint8Array(name === '-' ? Buffer.from(input) : readFileSync(name)))
+/** Reads named files from the repository, and `input` as standard input. `goneFiles` are listed, but cannot be read. */
+function withFiles({ input, goneFiles = [] }: RecordedRun): Partial<Io> {
+  const read = (name = '-') =>
+    goneFiles.includes(name)
+      ? Promise.reject(new FileError(name, 'there is no such file'))
+      : Promise.resolve(new Uint8Array(name === '-' ? Buffer.from(input) : readFileSync(name)))
+  const list = (folder: string) => [
+    ...listFolder(folder).map((file) => `${folder}/${file}`),
+    ...goneFiles.filter((path) => posix.dirname(path) === folder),
+  ]
   return {
     read,
     async *chunks(name) {
       yield await read(name)
     },
     filesIn: (name) =>
-      Promise.resolve(
-        name !== '-' && statSync(name).isDirectory() ? listFolder(name).map((file) => `${name}/${file}`) : undefined,
-      ),
+      Promise.resolve(statSync(name, { throwIfNoEntry: false })?.isDirectory() ? list(name) : undefined),
   }
 }
 
@@ -87,7 +94,7 @@ describe.each(CLI_RELEASES)('the CLI of %s', (release) => {
 
   const commands = parseJsonLines(withCurrentPaths(readFixture(release, 'commands.jsonl')))
   it.each(commands as RecordedRun[])('$command', async (recorded) => {
-    const { status, out } = await runWith(recorded.command.split(' '), '', withFiles(recorded.input))
+    const { status, out } = await runWith(recorded.command.split(' '), '', withFiles(recorded))
     expect(status).toBe(recorded.status)
     const reviver = recorded.command.includes('failover.hex') ? keepReleased : keepBestReading
     if ('json' in recorded) expect(JSON.parse(out, reviver)).toMatchObject(withAnyWording(recorded.json))

@@ -12,6 +12,7 @@ export const CLI_RELEASES = [
   '1.2.0',
   '1.3.0',
   '1.4.0',
+  '1.5.0',
 ] as const
 
 /** Later releases have only the formats that they added. */

@@ -6,7 +6,16 @@ import { readFixture, RELEASES } from './fixtures.ts'
 import { readSurface } from './library-surface.mjs'
 
 /** The releases with a surface of each entry. */
-const WITH_ENTRIES = ['0.4.0-34350ba6', '0.4.0-bd29b11f', '1.0.0', '1.1.0-2d83edda', '1.2.0', '1.3.0', '1.4.0'] as const
+const WITH_ENTRIES = [
+  '0.4.0-34350ba6',
+  '0.4.0-bd29b11f',
+  '1.0.0',
+  '1.1.0-2d83edda',
+  '1.2.0',
+  '1.3.0',
+  '1.4.0',
+  '1.5.0',
+] as const
 const read = (release: string, name: string) =>
   readFileSync(new URL(`${release}/library-${name}.txt`, import.meta.url), 'utf8').trimEnd()
 const surfaceOf = (release: string) =>
