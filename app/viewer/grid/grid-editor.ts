@@ -50,6 +50,8 @@ export interface GridMode {
 const NOTHING = new Uint8Array(0)
 
 export class GridEditor {
+  /** The byte before which `0x` was typed. One digit there is a whole byte, as in C. */
+  #literalAt: number | undefined
   readonly mode = createStore<GridMode>(() => ({
     inserts: false,
     isText: false,
@@ -169,6 +171,7 @@ export class GridEditor {
   /** Ends the current write, because the caret moves elsewhere. */
   endWrite(): void {
     this.writer?.end()
+    this.#literalAt = undefined
     const { over, low } = this.mode.getState()
     if (over || low) this.mode.setState({ over: null, low: false })
   }
@@ -317,10 +320,19 @@ export class GridEditor {
     }
     if (range && !inserts) this.mode.setState({ over: range })
     const old = layout.bytes[at] ?? 0
-    if (low) this.#goInNewBytes(this.writer!.complete(at, (old & 0xf0) | digit))
-    else if (inserts) this.#put(at, range?.end ?? at, Uint8Array.of(digit << 4), 1)
-    else this.#put(at, at + 1, Uint8Array.of((digit << 4) | (old & 0x0f)), 1)
-    this.mode.setState({ low: !low })
+    const isLiteral = this.#literalAt === at
+    if (low) return this.#completeByte(at, ((isLiteral ? old << 4 : old) & 0xf0) | digit)
+    const high = (digit << 4) | (inserts ? 0 : old & 0x0f)
+    this.#put(at, inserts ? (range?.end ?? at) : at + 1, Uint8Array.of(isLiteral ? digit : high), 1)
+    this.#literalAt = isLiteral ? this.caret() : undefined
+    this.mode.setState({ low: true })
+    return true
+  }
+
+  #completeByte(at: number, byte: number): true {
+    this.#goInNewBytes(this.writer!.complete(at, byte))
+    this.mode.setState({ low: false })
+    this.#literalAt = undefined
     return true
   }
 
@@ -328,9 +340,13 @@ export class GridEditor {
   #separate(key: string, from: number): boolean {
     if (!this.writer?.store.getState().writing) return false
     if (!this.mode.getState().low) return true
-    const isPrefix = key.toLowerCase() === 'x' && this.getView().layout.bytes[from]! >> 4 === 0
-    if (!isPrefix) say(`Did not write ${HALF_BYTE}`)
-    return this.#backspace(from)
+    const byte = this.getView().layout.bytes[from]!
+    if (this.#literalAt === from) return this.#completeByte(from, byte)
+    const isPrefix = key.toLowerCase() === 'x' && byte >> 4 === 0
+    this.#backspace(from)
+    if (isPrefix) this.#literalAt = this.caret()
+    else say(`Did not write ${HALF_BYTE}`)
+    return true
   }
 
   /** Writes bytes at the caret, or over the selected ones. */

@@ -273,3 +273,10 @@ test.each([
   await user.keyboard(keys)
   await expectValue('request', 'body.GroupId', `"${value}"`)
 })
+
+test.each(['0x1, 0x0, 0x2a, 0x3', '0x01 00 2a 0x3,'])('typing %j writes one byte for each literal', async (keys) => {
+  const user = await renderApp('api/OffsetDelete/?values=example')
+  await enterAt(user, 'header.correlationId')
+  await user.keyboard(keys)
+  await expectValue('request', 'header.correlationId', String(0x01002a03))
+})
