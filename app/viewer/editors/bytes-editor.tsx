@@ -26,6 +26,9 @@ type Form = BytesForm | 'JSON' | 'notation'
 /** Text is not among them: as text, the digits of a decimal are another number. */
 const NOTATION_FORMS: readonly Form[] = ['notation', 'hex', 'base64']
 
+/** `0x0, 0xca`. A single literal can be meant as text, as an address is. */
+const HEX_LIST = /^0x[\da-f]{1,2}(?:[\s,]+0x[\da-f]{1,2})+[\s,]*$/i
+
 /** The longest text that fits in the value column beside the format selector. */
 const MAX_INLINE_CHARS = 18
 
@@ -69,11 +72,14 @@ export function BytesEditor({ shape, path, label, value, isNull = false, isMaske
     setForm(choice)
   }
   const element = useRef<HTMLSpanElement>(null)
+  const [firstText] = useState(draft.text)
   const chooseForm = (choice: Form): void => {
-    if (choice !== 'text' || draft.message === undefined) return showAs(choice)
-    // What the other format has refused is written as text, and the typing goes on.
+    const isRefusedText = choice === 'text' && draft.message !== undefined
+    const isTypedHex = choice === 'hex' && form === 'text' && !HEX_LIST.test(firstText) && HEX_LIST.test(draft.text)
+    if (!isRefusedText && !isTypedHex) return showAs(choice)
+    // It was typed before its format was chosen. It is written in that format, and the typing goes on.
     setForm(choice)
-    draft.change(draft.text, (typed) => bytesOfText('text', typed))
+    draft.change(draft.text, (typed) => bytesOfText(choice, typed))
     element.current?.querySelector('textarea')?.focus()
   }
   const lossy = !isMasked && (form === 'text' || form === 'JSON') && natural === 'hex' && part.value.length > 0
