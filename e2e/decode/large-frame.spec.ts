@@ -36,6 +36,16 @@ test('under-replicated partitions are counted after the errors, and a table has 
   expect(await cell.boundingBox()).toEqual(before)
 })
 
+test('a partition that an edit has made under-replicated says so in full', async ({ page }) => {
+  await paste(page, ordersMetadata([{}, {}, {}]))
+  const cell = field(page, 'Partitions[1].IsrNodes')
+  await cell.click()
+  await cell.getByRole('textbox').fill('1, 2')
+  await field(page, 'Partitions[0].LeaderId').click()
+  await expect(cell).toContainText('under-replicated')
+  expect(await isCut(cell.locator('.row-meaning'))).toBe(false)
+})
+
 test('a capture counts them too, and steps through its errors', async ({ page }) => {
   const response = ordersMetadata([{ errorCode: 3 }, { isrNodes: [1] }, { errorCode: 3 }])
   const header = { correlationId: Buffer.from(response).readInt32BE(4), clientId: 'c' }

@@ -36,6 +36,8 @@ const VALUE_WIDTHS: Readonly<Partial<Record<ResolvedField['type']['kind'], numbe
 const ERROR_WIDTH = 10
 /** An error can still be typed, so its column claims spare room as if it were this wide. */
 const WHOLE_ERROR_PX = 200
+/** An edit can make a partition under-replicated. Its ISR has room for that word, unless a value needs it. */
+const MARKED_ISR_PX = 170
 
 const isScalar = ({ kind }: ResolvedField['type']): boolean => kind !== 'array' && kind in VALUE_WIDTHS
 const fitsCell = ({ type }: ResolvedField): boolean => isScalar(type.kind === 'array' ? type.element : type)
@@ -68,7 +70,10 @@ export function planTable(layout: Layout, row: number, width: number, measured =
     widthsWith(({ name }) => Math.max(Math.ceil(name.length / 2), ...nameParts(name).map(({ length }) => length))),
   ]
   const wanted = columns.map(({ schema }) => pixels(measureFields(measured).get(schema) ?? 0))
-  const fitting = choices.map((widths) => fitColumns(widths, wanted, width - index)).filter(({ share }) => share >= 0)
+  const withMark = wanted.map((own, i) => (columns[i]!.name === 'IsrNodes' ? Math.max(own, MARKED_ISR_PX) : own))
+  const fitting = [withMark, wanted]
+    .flatMap((goal) => choices.map((widths) => fitColumns(widths, goal, width - index)))
+    .filter(({ share }) => share >= 0)
   // Values get room before headings do.
   const chosen = fitting.find(({ share }) => share === 1) ?? fitting.at(-1)
   if (!chosen) return undefined
