@@ -226,3 +226,12 @@ test('a fix keeps the notes of a message that is written field by field, and a m
   await box(page).fill(fields)
   await expect(reading(page)).toContainText('16 bytes without a size prefix')
 })
+
+test('the other explanations come into view when they are opened in a low window', async ({ page }) => {
+  await page.setViewportSize({ width: 1000, height: 585 })
+  await paste(page, BROKEN)
+  await diagnosis(page)
+    .getByText(/other explanation/)
+    .click()
+  await expect(diagnosis(page).locator('.explanation-text b').first()).toBeInViewport()
+})

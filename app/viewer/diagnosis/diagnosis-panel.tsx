@@ -1,4 +1,5 @@
 /** The panel of a frame's diagnosis: its causes, what else a decoder finds, and the other explanations. */
+import type { SyntheticEvent } from 'react'
 import { withRowLabels } from '../../text/row-labels.ts'
 import {
   bareSpec,
@@ -131,6 +132,11 @@ function ExplanationItem({ explanation, layout, onStep }: ExplanationItemProps) 
   )
 }
 
+/** In a low window, a fold opens below the end of the panel's own scroll box. */
+function revealIfOpen({ currentTarget }: SyntheticEvent<HTMLDetailsElement>): void {
+  if (currentTarget.open) currentTarget.scrollIntoView({ block: 'nearest' })
+}
+
 const MAX_REMARKS = 30
 
 /** A warning in the form of a cause. The text of a broken rule begins with the title. */
@@ -200,7 +206,7 @@ function TakenExplanation({ frame, onStep }: Pick<ExplanationItemProps, 'onStep'
         </button>
       )}
       {fix && !fix.changes.every(isTold) && (
-        <details>
+        <details onToggle={revealIfOpen}>
           <summary>What the fix changes</summary>
           <FixPreview layout={layout} fix={fix} />
         </details>
@@ -236,7 +242,7 @@ function OtherExplanations({ frame, onStep }: Pick<ExplanationItemProps, 'onStep
     )
   return (
     list && (
-      <details>
+      <details onToggle={revealIfOpen}>
         <summary>{plural(others.length, 'other explanation')}</summary>
         {list}
         {frame.alternatives}
