@@ -45,7 +45,7 @@ test('under Differences, Find visits the listed rows and the names that they sho
   const expectFound = (result: string) => waitFor(() => expect(textOf(find('.find-result'))).toContain(result))
   for (const [text, result] of [
     ['orders', '1 of 1: name'],
-    ['orders-0', 'Not found in A under Differences'],
+    ['orders-0', 'Not found in A under Differences. Try All fields'],
     ['orders-2', '1 of 1'],
     ['kafka-1', 'Not found'],
     ['PartitionIndex', 'Not found'],

@@ -29,7 +29,7 @@ export function FindResult({ query, onStep, ...grid }: FindResultProps) {
 
 function describeMiss({ text, form }: Query, { sideName }: BarGrid, isLimited: boolean): string {
   const miss = sideName === undefined ? 'Not found' : `Not found in ${sideName}`
-  if (isLimited) return `${miss} under Differences`
+  if (isLimited) return `${miss} under Differences. Try All fields`
   const mayBeOffset = form === 'any' && /^\d{1,7}$/.test(text)
   return mayBeOffset ? `${miss}. For a position, use Go to offset` : miss
 }
