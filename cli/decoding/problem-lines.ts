@@ -63,7 +63,10 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
   const inside = spaces.slice(1).flatMap((space) => space.problems)
   const others = otherFits({ found, diagnosis, spaces })
   const sentences = [...problems, ...inside].map(formatProblem)
-  const isMistake = rootCause && problems.some(({ severity }) => isBroken(severity))
+  const stopsDecoding = problems.some(({ severity }) => isBroken(severity))
+  // Such as a wrong length, with which a whole batch only seems partial.
+  const isHidden = rootCause && !rootCause.problem && !stopsDecoding && isBroken(diagnosis.severity)
+  const isMistake = rootCause && (stopsDecoding || isHidden)
   const mistake = isMistake ? withoutEnd(formatRootCause(rootCause, explanations[0]), sentences) : ''
   const label = found.sure && !found.isTextGuessed ? 'Cause' : 'Likely cause'
   const unlessPrinted = (text: string): string => (text === mistake ? '' : `: ${text}`)
@@ -76,7 +79,8 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
   ]
   const recognition = describeRecognition(found)
   const lines = [...problems, ...inside].map(({ severity }, i) => line(severity, sentences[i]!))
-  const independent = lines.filter((_, i) => !consequences.includes(i))
+  const isRefuted = (i: number): boolean => isHidden === true && problems[i]?.code === 'partial-batch'
+  const independent = lines.filter((_, i) => !consequences.includes(i) && !isRefuted(i))
   const folded = foldConsequences(
     consequences.filter((i) => isBroken(problems[i]!.severity)).map((i) => sentences[i]!),
     paint,

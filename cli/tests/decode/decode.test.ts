@@ -336,3 +336,13 @@ describe('text around the bytes', () => {
     }
   })
 })
+
+it('gives the cause for a whole batch that only seems partial', async () => {
+  const records = await encodeRecords([{ records: [{ key: null, value: utf8Encode('hello') }] }])
+  new DataView(records.buffer, records.byteOffset).setInt32(8, records.length)
+  const body = { responses: [{ topic: 'orders', partitions: [{ highWatermark: 1n, records }] }] }
+  const frame = encodeFrame({ side: 'response', apiKey: 1, version: 12, header: { correlationId: 7 }, body })
+  const { out } = await runWith(['decode'], hexEncode(frame))
+  expect(out).toMatch(/[Cc]ause: .*batchLength/)
+  expect(out).not.toContain('this is normal')
+})
