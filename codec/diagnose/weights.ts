@@ -296,6 +296,8 @@ export const LOCAL_COSTS = {
   countOffByTwo: 20,
   countFar: 21,
   otherEncoding: 10,
+  /** Below `addedTags`, because 00 00 also reads as a null and an extra zero. */
+  classicEmptyString: 7,
   littleEndianLength: 13,
   zigzag: 16,
   noTagCount: 10,

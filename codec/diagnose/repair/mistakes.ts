@@ -60,6 +60,9 @@ const isCompact: Scope = ({ encoding }) => encoding.plus === 1
 /** The API key and version select the grammar, so they cannot be reinterpreted within it. */
 const isValue: Scope = (slot) => slot.kind === 'integer' && (inBody(slot) || slot.name === 'correlationId')
 
+/** Kafka leaves the metadata of an offset empty, where it leaves other strings null. */
+const isUsuallyEmpty: Scope = (slot) => isString(slot) && slot.name.endsWith('Metadata')
+
 const isFixedWidth: Scope = ({ kind }) => kind === 'integer' || kind === 'bool' || kind === 'uuid'
 
 const littleEndian: Rule = ({ kind }) => kind !== 'uuid' && { littleEndian: true }
@@ -203,6 +206,7 @@ const LOCAL: readonly EncoderMistake[] = [
   ...SHORT_COUNTS.map((count) =>
     wrongValue('count-off', LOCAL_COSTS.countFar, isArray, (written) => (written > count + 2 ? count : NaN)),
   ),
+  mistake('classic-length', LOCAL_COSTS.classicEmptyString, only(isUsuallyEmpty, classic)),
   mistake('classic-length', LOCAL_COSTS.otherEncoding, classic),
   mistake('compact-length', LOCAL_COSTS.otherEncoding, compact),
   mistake(

@@ -66,11 +66,18 @@ function scoreInt32(name: string, value: number): number {
   return value < 65536 || value % 1000 === 0 ? INT32_SCORES.usual : INT32_SCORES.large
 }
 
+const isTime = (ms: number): boolean => ms > PLAUSIBLE_TIMES_MS[0] && ms < PLAUSIBLE_TIMES_MS[1]
+
+/** Seconds in place of milliseconds are a common slip, and say nothing against a reading. */
+function scoreTime(value: number): number {
+  if (isTime(value)) return INT64_SCORES.time
+  return isTime(1000 * value) ? 0 : INT64_SCORES.noTime
+}
+
 function scoreInt64(name: string, value: number): number {
   if (value === 0) return 0
   if (value === -1 || value === -2) return INT64_SCORES.sentinel
-  const isTime = value > PLAUSIBLE_TIMES_MS[0] && value < PLAUSIBLE_TIMES_MS[1]
-  if (/timestamp/i.test(name) || name.endsWith('TimeMs')) return isTime ? INT64_SCORES.time : INT64_SCORES.noTime
+  if (/timestamp/i.test(name) || name.endsWith('TimeMs')) return scoreTime(value)
   // Another field begins in the middle of this one: the low half is 0 after another number, or -1 after 0.
   if (value % 2 ** 32 === 0 || value === 2 ** 32 - 1) return INT64_SCORES.twoFields
   if (value < 0 || value >= 2 ** 40) return INT64_SCORES.outOfRange

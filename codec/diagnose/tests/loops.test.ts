@@ -22,13 +22,13 @@ function frameOf(side: 'request' | 'response', apiKey: number, version: number, 
   return { known, bytes: encodeFrame({ ...known, header, body: body as never }) }
 }
 
-const listOffsets = (length: number) =>
+const listOffsets = (length: number, timestamp = -2n, currentLeaderEpoch = 6) =>
   frameOf('request', 2, 5, {
     replicaId: -1,
     topics: [
       {
         name: 'tiles',
-        partitions: times(length, (i) => ({ partitionIndex: i, currentLeaderEpoch: 6, timestamp: -2n })),
+        partitions: times(length, (i) => ({ partitionIndex: i, currentLeaderEpoch, timestamp })),
       },
     ],
   })
@@ -100,6 +100,7 @@ describe.each([1, 3, 500])('in each of %i', (length) => {
     ['integer-width', 'CurrentLeaderEpoch', listOffsets, /CurrentLeaderEpoch$/, 'int64'],
     ['field-missing', 'CommittedLeaderEpoch', offsetCommit, /CommittedLeaderEpoch$/, 'omit'],
     ['classic-length', 'IsrNodes', metadata, /IsrNodes\.length$/, 'classic'],
+    ['classic-length', 'CommittedMetadata', offsetCommit, /CommittedMetadata$/, 'classic'],
     ['no-plus-one', 'GroupsNames', deleteGroups, /GroupsNames\[\d+\]$/, 'no-plus-one'],
     ['tags-missing', '_tags', metadata, /Partitions\[\d+\]\._tags$/, 'omit'],
     ['records-length', 'Records', produce, /Records\.length$/, 'one'],
@@ -117,6 +118,11 @@ describe.each([1, 3, 500])('in each of %i', (length) => {
     expect(found).toMatchObject({ code, isRestored: true, facts: { places: length } })
     expect(found.text).toContain(name)
     for (const words of [found.title, found.text]) expect(words.includes(`in ${length} place`)).toBe(length > 1)
+  })
+
+  it('a time in an int32 is not the end of a negative one', () => {
+    const found = explain(listOffsets(length, 1_700_000_000n, -1), /Timestamp$/, 'int32')
+    expect(found).toMatchObject({ code: 'integer-width', isRestored: true })
   })
 
   it('the fix of a record changes only its numbers', () => {
