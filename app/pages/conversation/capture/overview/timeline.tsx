@@ -1,5 +1,5 @@
 /** Requests, errors, latency, each broker and the findings over time. Dragging, or Shift with arrow keys, puts a time range into the filter. */
-import { useState, type KeyboardEvent, type PointerEvent } from 'react'
+import { useMemo, useState, type KeyboardEvent, type PointerEvent } from 'react'
 import {
   formatNumber,
   capitalise,
@@ -23,7 +23,26 @@ const rangeText = ([from, to]: TimeRange): string => `${seconds(from)} to ${seco
 
 /** How many brokers get a lane in the timeline. The table of brokers lists all. */
 const MAX_LANES = 12
-const MAX_MARKS = 200
+/** Each severity has its own rows, so that no finding covers a more severe one. */
+const MAX_FINDING_ROWS = { error: 3, warning: 2, info: 1 }
+
+/**
+ * Puts findings that are less than `gap` microseconds apart into different rows. If no row is free, a finding is drawn
+ * over the one that began first, whose start stays visible.
+ */
+function stackFindings(findings: readonly Finding[], gap: number): Finding[][] {
+  const incidents = findings.filter(({ cause }) => cause === null).sort((a, b) => a.start - b.start)
+  return Object.entries(MAX_FINDING_ROWS).flatMap(([severity, maxRows]) => {
+    const rows: Finding[][] = []
+    for (const finding of incidents.filter((one) => one.severity === severity)) {
+      const free = rows.find((row) => row.at(-1)!.end + gap <= finding.start)
+      if (free) free.push(finding)
+      else if (rows.length < maxRows) rows.push([finding])
+      else rows.toSorted((a, b) => a.at(-1)!.start - b.at(-1)!.start)[0]!.push(finding)
+    }
+    return rows
+  })
+}
 
 interface TimelineProps extends TimelineData {
   readonly findings: readonly Finding[]
@@ -81,19 +100,7 @@ export function Timeline({
   })
   const { requests, errors, p99Ms } = intervals[at]!
   const reading = `${rangeText(spanOf(at, at))}: ${formatCount(requests, 'request')}, ${formatCount(errors, 'error')}${p99Ms === null ? '' : `, p99 ${formatDuration(p99Ms * 1000)}`}`
-  const marked = findings.filter(({ cause }) => cause === null).slice(0, MAX_MARKS)
-  // Reversed, so that the most severe finding is drawn on top.
-  const marks = marked
-    .toReversed()
-    .map(({ id, severity, start, end, what }) => (
-      <i
-        key={id}
-        className={`timeline-mark is-${severity}`}
-        style={toInsets([start, end])}
-        title={visibleText(what)}
-        data-label={visibleText(what.replace(/\. .*/, '.'))}
-      />
-    ))
+  const findingRows = useMemo(() => stackFindings(findings, step), [findings, step])
   const busiest = Math.max(1, ...lanes.slice(0, MAX_LANES).flatMap(({ requests }) => requests))
   const latencies = intervals.map((one) => 1000 * (one.p99Ms ?? 0))
   return (
@@ -141,12 +148,24 @@ export function Timeline({
               </svg>
             </div>
           ))}
-        {marked.length > 0 && (
+        {findingRows.length > 0 && (
           <div className="timeline-band is-findings">
             <span>
               <b>Findings</b>
             </span>
-            {marks}
+            {findingRows.map((row, i) => (
+              <div key={i} className="timeline-marks">
+                {row.map(({ id, severity, start, end, what }) => (
+                  <i
+                    key={id}
+                    className={`timeline-mark is-${severity}`}
+                    style={toInsets([start, end])}
+                    title={visibleText(what)}
+                    data-label={visibleText(what.replace(/\. .*/, '.'))}
+                  />
+                ))}
+              </div>
+            ))}
           </div>
         )}
       </div>

@@ -1,0 +1,47 @@
+import { File as NodeFile } from 'node:buffer'
+import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
+import { act } from '@testing-library/react'
+import { expect, it } from 'vitest'
+import type { Finding } from '../../../../../codec/index.ts'
+import { captureConversation } from '../../../../features/conversation/conversation-store.ts'
+import { openCapture } from '../../../../testing/open-capture.ts'
+import { find, findAll } from '../../../../testing/render-app.tsx'
+import type { OverviewData } from '../../../../workers/conversation/types.ts'
+
+async function openOverview() {
+  const bytes = gunzipSync(readFileSync('codec/testdata/captures/findings/closed-by-broker.pcap.gz'))
+  await openCapture(new NodeFile([bytes], 'test.pcap') as File, 'tab=overview', () =>
+    find('.overview[aria-busy=false]'),
+  )
+  const { store } = captureConversation
+  const final = store.getState().overview!
+  const show = (changes: Partial<OverviewData>): void =>
+    act(() => store.setState({ overview: { ...final, ...changes } }))
+  /** They all overlap, and the last one starts first. The text of each is its start. */
+  const createFindings = (count: number, severity: Finding['severity']): Finding[] =>
+    Array.from({ length: count }, (_, i) => ({
+      ...final.findings[0]!,
+      id: `${severity}-${i}`,
+      severity,
+      cause: null,
+      what: String(count - i),
+      start: count - i,
+      end: 1e6,
+    }))
+  return { show, createFindings }
+}
+
+it('draws no finding over the start of a later or more severe one', async () => {
+  const { show, createFindings } = await openOverview()
+  for (const count of [1, 3, 500]) {
+    show({ findings: [...createFindings(count, 'error'), ...createFindings(1, 'info')] })
+    const rows = findAll('.timeline-marks').map((row) =>
+      [...row.children].map((mark) => Number(mark.getAttribute('title'))),
+    )
+    expect(rows.pop()).toEqual([1])
+    expect(rows).toHaveLength(Math.min(count, 3))
+    expect(rows.flat()).toHaveLength(count)
+    for (const starts of rows) expect(starts).toEqual(starts.toSorted((a, b) => a - b))
+  }
+})
