@@ -126,7 +126,9 @@ export function CapturePage({ visit, paste }: CapturePageProps) {
   const isPaste = paste !== undefined
   const state = useConversationState((open) => open.state)
   const failure = useConversationState((open) => open.failure)
-  const records = useConversationState((open) => open.records?.counted)
+  const records = useConversationState(({ records: all, state: now }) =>
+    all?.status === 'listing' && all.count === 0 && !now?.tap ? undefined : all?.counted,
+  )
   const tab = useConversationState((open) => open.tab)
   const hasFinding = useConversationState(({ finding }) => finding !== '')
   const exchange = useConversationState((open) =>

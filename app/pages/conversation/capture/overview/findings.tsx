@@ -21,15 +21,21 @@ import { useFirstRows } from './tables.tsx'
 
 const SEVERITY_LABELS = { error: 'Error', warning: 'Warning', info: 'Info' } as const
 const FIRST_FINDINGS = 3
+const STILL_ANALYSING = 'Still analysing. The figures below are incomplete.'
 /** Matches a setting in a finding's advice, such as `linger.ms` or `acks=all`. */
 const SETTING = /\b([a-z][a-z-]*(?:[._][a-z]+)+(?:=\w+)?|[a-z]+=\w+)/
 
 interface FindingsProps {
   readonly overview: OverviewData
   readonly state: ConversationState
+  readonly isPartial: boolean
 }
 
-export function Findings({ overview: { findings: all, omittedFindings, isFinal, timeline }, state }: FindingsProps) {
+export function Findings({
+  overview: { findings: all, omittedFindings, isFinal, timeline },
+  state,
+  isPartial,
+}: FindingsProps) {
   const findings = nestFindings(all)
   const conversation = useConversation()
   const [shown, more] = useFirstRows(findings, FIRST_FINDINGS)
@@ -39,7 +45,9 @@ export function Findings({ overview: { findings: all, omittedFindings, isFinal, 
         {findings.length === 0 ? 'No findings' : formatCount(findings.length, 'finding')}
         {!isFinal && ' so far'}
       </Phrase>
-      {findings.length === 0 && <p className="findings-checked">{describeScope(state)}</p>}
+      {findings.length === 0 && (
+        <p className="findings-checked">{isPartial ? STILL_ANALYSING : describeScope(state)}</p>
+      )}
       {findings.length === 0 && !isNothingRead(state.coverage) && <p className="findings-checked">{FINDINGS_CAVEAT}</p>}
       <ul>
         {shown.map(({ finding, effects }, i) => (

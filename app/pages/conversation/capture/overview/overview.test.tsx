@@ -45,3 +45,13 @@ it('draws no finding over the start of a later or more severe one', async () => 
     for (const starts of rows) expect(starts).toEqual(starts.toSorted((a, b) => a - b))
   }
 })
+
+it('says what was checked, and how many errors there are, only after the analysis', async () => {
+  const { show } = await openOverview()
+  show({ findings: [], isFinal: false })
+  expect(find('.findings').textContent).not.toContain('Checked')
+  expect(find('.timeline .is-errors').textContent).toBe('Errors …')
+  show({ findings: [] })
+  expect(find('.findings').textContent).toContain('Checked')
+  expect(find('.timeline .is-errors').textContent).toMatch(/none|max/)
+})

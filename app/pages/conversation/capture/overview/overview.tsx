@@ -29,6 +29,8 @@ export function Overview({ state, onOpen, errors, children }: TabProps & { reado
   }, [conversation, files])
   const [lead, holdLead] = useHeldHeight(timeRangeOf(state.filter) !== undefined)
   if (!overview) return null
+  // Live traffic is never final, but its overview keeps up with it.
+  const isPartial = !overview.isFinal && !state.tap
   const sample = findSample(new URLSearchParams(currentUrl().search).get('capture') ?? '')
   const showField: ShowSource = (frame, path, record) => {
     conversation.showList()
@@ -36,17 +38,21 @@ export function Overview({ state, onOpen, errors, children }: TabProps & { reado
     onOpen()
   }
   return (
-    <div className="overview" aria-busy={!overview.isFinal && !state.tap}>
+    <div className="overview" aria-busy={isPartial}>
       {sample && (
         <Phrase as="p" className="overview-sample">
           <b>{sample.title}</b> {sample.why}
         </Phrase>
       )}
       <div ref={lead} className="overview-lead">
-        {(state.matches > 0 || overview.findings.length > 0) && <Findings overview={overview} state={state} />}
+        {(state.matches > 0 || overview.findings.length > 0) && (
+          <Findings isPartial={isPartial} overview={overview} state={state} />
+        )}
         {errors}
       </div>
-      {overview.timeline && <Timeline {...overview.timeline} findings={overview.findings} onSelecting={holdLead} />}
+      {overview.timeline && (
+        <Timeline {...overview.timeline} findings={overview.findings} isPartial={isPartial} onSelecting={holdLead} />
+      )}
       {state.matches === 0 ? (
         <EmptyListNote state={state} />
       ) : (

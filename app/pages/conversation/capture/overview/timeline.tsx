@@ -46,6 +46,7 @@ function stackFindings(findings: readonly Finding[], gap: number): Finding[][] {
 
 interface TimelineProps extends TimelineData {
   readonly findings: readonly Finding[]
+  readonly isPartial: boolean
   /** Called when the selection of a range begins and ends. */
   readonly onSelecting: (isSelecting: boolean) => void
 }
@@ -56,6 +57,7 @@ export function Timeline({
   totals,
   lanes,
   findings,
+  isPartial,
   onSelecting,
 }: TimelineProps) {
   const conversation = useConversation()
@@ -136,8 +138,14 @@ export function Timeline({
           behind={totals}
           format={(max) => `${formatNumber(max)} per ${formatDuration(step)}`}
         />
-        <Band name="errors" title="Errors" values={intervals.map((one) => one.errors)} format={formatNumber} />
-        <Band name="latency" title="p99 latency" values={latencies} format={formatDuration} />
+        <Band
+          name="errors"
+          title="Errors"
+          values={intervals.map((one) => one.errors)}
+          format={formatNumber}
+          isPartial={isPartial}
+        />
+        <Band name="latency" title="p99 latency" values={latencies} format={formatDuration} isPartial={isPartial} />
         {lanes.length > 1 &&
           lanes.slice(0, MAX_LANES).map(({ name, requests, errors }, i) => (
             <div key={i} className="timeline-band is-lane">
@@ -197,6 +205,8 @@ interface BandProps {
   readonly values: readonly number[]
   /** The values without the filter, drawn behind the others. */
   readonly behind?: readonly number[]
+  /** Values are still missing, so their maximum is not known. */
+  readonly isPartial?: boolean
   readonly format: (max: number) => string
 }
 
@@ -206,13 +216,14 @@ const MIN_BAR = 0.05
 const bars = (values: readonly number[], height: (value: number) => number): string =>
   values.map((value, x) => (value === 0 ? '' : `M${x + 0.1} 1V${1 - height(value)}h.8V1z`)).join('')
 
-function Band({ name, title, values, behind = [], format }: BandProps) {
+function Band({ name, title, values, behind = [], isPartial = false, format }: BandProps) {
   const max = Math.max(...values, ...behind)
+  const summary = max === 0 ? 'none' : `max ${format(max)}`
   const height = (value: number): number => Math.max(MIN_BAR, value / max)
   return (
     <div className={`timeline-band is-${name}`}>
       <span>
-        <b>{title}</b> <small>{max === 0 ? 'none' : `max ${format(max)}`}</small>
+        <b>{title}</b> <small>{isPartial ? '…' : summary}</small>
       </span>
       <svg viewBox={`0 0 ${String(values.length)} 1`} preserveAspectRatio="none" aria-hidden="true">
         <path className="is-behind" d={bars(behind, height)} />
