@@ -38,7 +38,7 @@ export function Findings({
 }: FindingsProps) {
   const findings = nestFindings(all)
   const conversation = useConversation()
-  const [shown, more] = useFirstRows(findings, FIRST_FINDINGS)
+  const [shown, more] = useFirstRows(findings, FIRST_FINDINGS, ({ finding }) => finding.severity === 'error')
   return (
     <section className="findings" aria-labelledby="findings-title">
       <Phrase as="h2" id="findings-title">

@@ -55,3 +55,15 @@ it('says what was checked, and how many errors there are, only after the analysi
   expect(find('.findings').textContent).toContain('Checked')
   expect(find('.timeline .is-errors').textContent).toMatch(/none|max/)
 })
+
+it('counts the errors among the findings that are not shown', async () => {
+  const { show, createFindings } = await openOverview()
+  for (const [errors, label] of [
+    [3, 'Show more (3 left)'],
+    [4, 'Show more (4 left, including 1 error)'],
+    [500, 'Show more (500 left, including 497 errors)'],
+  ] as const) {
+    show({ findings: [...createFindings(errors, 'error'), ...createFindings(3, 'warning')] })
+    expect(find('.findings .overview-more').textContent).toBe(label)
+  }
+})

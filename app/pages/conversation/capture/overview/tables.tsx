@@ -19,15 +19,21 @@ import { formatCaptureTime } from '../format-time.ts'
 
 const PAGE_SIZE = 100
 
-/** Returns the first items of a list, and a button that shows more. */
-export function useFirstRows<Item>(items: readonly Item[], first = PAGE_SIZE): readonly [readonly Item[], ReactNode] {
+/** Returns the first items of a list, and a button that shows more. The button counts the errors that it hides. */
+export function useFirstRows<Item>(
+  items: readonly Item[],
+  first = PAGE_SIZE,
+  isError?: (item: Item) => boolean,
+): readonly [readonly Item[], ReactNode] {
   const [limit, setLimit] = useState(first)
+  const errors = isError ? items.slice(limit).filter(isError).length : 0
+  const including = errors > 0 ? `, including ${formatCount(errors, 'error')}` : ''
   const more = items.length > limit && (
     <Button
       variant="line"
       className="overview-more"
       onClick={() => setLimit(limit + PAGE_SIZE)}
-    >{`Show more (${formatNumber(items.length - limit)} left)`}</Button>
+    >{`Show more (${formatNumber(items.length - limit)} left${including})`}</Button>
   )
   return [items.slice(0, limit), more]
 }
