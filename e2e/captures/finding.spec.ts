@@ -52,6 +52,7 @@ test('a fold of a finding opens in place, and Share has its steps as Mermaid tex
   await expect(fold).toBeVisible()
   await page.getByRole('button', { name: 'Share', exact: true }).click()
   await expect(page.getByRole('dialog').getByRole('region', { name: 'Preview' })).toBeVisible()
+  await expect(page.getByRole('dialog')).toContainText('It does not contain the file')
   await page.getByRole('dialog').getByText('Mermaid').click()
   await expect(page.getByRole('textbox', { name: 'Text' })).toHaveValue(
     /^sequenceDiagram.*: 2\. Broker 3.*Connection refused/s,

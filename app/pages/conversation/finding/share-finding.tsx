@@ -30,6 +30,7 @@ export function ShareFinding({ finding, diagram, hasLink, onClose }: ShareFindin
     >
       {hasLink && (
         <div className="finding-share">
+          <p className="share-what">{WHAT}</p>
           <CopyField label="Link" text={currentUrl().href} rows={1} frames={[]} showSecrets={false} />
         </div>
       )}
