@@ -4,7 +4,15 @@
  */
 import { type GroupView, type Known, MAX_SLOTS, type MemberView, visibleText } from '../../../codec/index.ts'
 import { Phrase } from '../../ui/phrase.tsx'
-import { Figures, formatRanges, StatePart, SourceLink, StateValueView, StateTable } from './state-value.tsx'
+import {
+  Figures,
+  formatRanges,
+  PartitionHeader,
+  StatePart,
+  SourceLink,
+  StateValueView,
+  StateTable,
+} from './state-value.tsx'
 
 const MAX_TOPICS = 3
 
@@ -57,9 +65,7 @@ export function GroupPart({
         <StateTable columns={['Partition', 'Committed offset']}>
           {others.map(({ topic, partition, offset }) => (
             <tr key={`${partition} ${topic}`}>
-              <th translate="no" scope="row">
-                {visibleText(topic)}-{partition}
-              </th>
+              <PartitionHeader name={`${topic}-${partition}`} />
               <td>
                 <StateValueView of={offset} format={formatCommit} />
               </td>

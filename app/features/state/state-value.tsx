@@ -3,7 +3,7 @@
  * has changed it, and in italics if it is inferred.
  */
 import { createContext, type ReactNode, useContext } from 'react'
-import type { CellLocation, Known, ValueSource } from '../../../codec/index.ts'
+import { type CellLocation, type Known, type ValueSource, visibleText } from '../../../codec/index.ts'
 
 /** Opens a frame at a field, or at a record. */
 export type ShowSource = (frame: number, path?: string, record?: CellLocation) => void
@@ -105,6 +105,16 @@ export const StatePart = ({ title, note, children }: PartProps) => (
     </h3>
     {children}
   </section>
+)
+
+/** How many characters fit the first column at its usual width. */
+const MAX_SHORT_NAME = 14
+
+/** A long name widens its column. An automatic width would move the columns whenever a value changes. */
+export const PartitionHeader = ({ name, children }: { readonly name: string; readonly children?: ReactNode }) => (
+  <th translate="no" scope="row" className={name.length > MAX_SHORT_NAME ? 'has-long-name' : undefined}>
+    {children ?? visibleText(name)}
+  </th>
 )
 
 export const StateTable = ({

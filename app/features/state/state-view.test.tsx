@@ -84,3 +84,15 @@ it('has one sentence for many compacted batches', async () => {
   screen.getByText('Compaction has removed offsets from 7 of the batches shown.')
   expect(screen.queryAllByText(/^Offsets \d/, { selector: 'p' })).toEqual([])
 })
+
+it('sizes the column of partitions by their names', async () => {
+  const scene = new Scene()
+  const records = await encodeRecords([
+    { producerId: 7n, producerEpoch: 0, baseSequence: 0, records: [{ key: null, value: null }] },
+  ])
+  scene
+    .connect()
+    .send(0, 'Produce v9', { acks: -1, topicData: [{ name: 'payments.changed', partitionData: [{ records }] }] })
+  show(scene, 0)
+  expect(screen.getByRole('rowheader', { name: 'payments.changed-0' }).className).toBe('has-long-name')
+})

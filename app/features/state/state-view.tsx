@@ -16,6 +16,7 @@ import {
   Figures,
   formatLeader,
   formatList,
+  PartitionHeader,
   StatePart,
   ShowSourceContext,
   type ShowSource,
@@ -63,7 +64,7 @@ export function StateView({
           <StateTable columns={['Partition', 'Leader', 'High watermark']}>
             {others.slice(0, showsAll ? undefined : count).map(({ topic, partition, name, leader, highWatermark }) => (
               <tr key={name}>
-                <th scope="row">
+                <PartitionHeader name={name}>
                   <button
                     type="button"
                     className="state-link"
@@ -73,7 +74,7 @@ export function StateView({
                   >
                     {visibleText(name)}
                   </button>
-                </th>
+                </PartitionHeader>
                 <td>
                   <StateValueView of={leader} format={formatLeader} />
                 </td>
@@ -145,9 +146,7 @@ function ProducerPart(producer: ProducerView & { readonly note: string } & Pick<
         <StateTable columns={['Partition', 'Sequence', 'Broker’s response']}>
           {sequences.map((row) => (
             <tr key={row.partition}>
-              <th translate="no" scope="row">
-                {visibleText(row.partition)}
-              </th>
+              <PartitionHeader name={row.partition} />
               <td translate="no">
                 <StateValueView of={row.sent} />{' '}
                 <small>
