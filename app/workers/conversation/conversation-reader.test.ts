@@ -152,6 +152,18 @@ it('remarks on a refused connection that no finding shows', async () => {
   expect(state.remarks).toEqual(['127.0.0.1:27191 refused the connection: 11 attempts.'])
 })
 
+it('counts each failed connection, with a filter and in a saved capture too', async () => {
+  const page = await opened(fileOf('misleading-symptoms/zookeeper-stop.pcap'))
+  const saved = await opened(new File([await page.reader.export('pcapng')], 'saved.pcapng'))
+  for (const one of [page, saved]) {
+    await one.filtered('is:no-response')
+    const { counts, matches, failures } = one.state
+    // tcpdump shows 14 refusals by one port, and 11 by another.
+    expect(failures).toBe(25)
+    expect(counts['is:no-response']).toBe(matches + failures)
+  }
+})
+
 it('reads captures in the order of their time', async () => {
   const [late, early] = [fileOf('kcat-group-sll.pcap'), fileOf('consumer/open-transaction.pcap')]
   const orders = await Promise.all([opened(late, early), opened(early, late)])

@@ -1,5 +1,5 @@
 /** The rows of a list in order: exchanges, and between them idle gaps, rebalances, closes and failed connections. */
-import { type FrameList, Ints, isFirst, latencyOf, sidesOf } from '../../../codec/index.ts'
+import { type Connection, type FrameList, Ints, isFirst, latencyOf, sidesOf } from '../../../codec/index.ts'
 import type { ListAnalysis } from './list-analysis.ts'
 import type { FoundRow } from './types.ts'
 
@@ -8,6 +8,10 @@ export type ListRowKind = (typeof ROW_KINDS)[number]
 
 /** Failed connections to lower ports get no row: those belong to other services, which a capture can contain too. */
 const MIN_BROKER_PORT = 1024
+
+function isListedFailure({ failure, names }: Connection): boolean {
+  return failure !== undefined && Number(/\d+$/.exec(names[1])) >= MIN_BROKER_PORT
+}
 
 /** A gap between frames that is shorter than this gets no row. Consumers send a heartbeat every three seconds. */
 const MIN_IDLE_MICROS = 4e6
@@ -36,6 +40,7 @@ export class RowList {
   connections = new Set<number>()
   /** The number of exchanges, not counting the rows between them. */
   exchanges = 0
+  /** The number of failed connections, of which several can share a row. */
   failures = 0
   /** The first frame of the newest exchange; -1 if there is none. */
   lastFrame = -1
@@ -135,7 +140,8 @@ export class RowList {
     for (let row = 0; row < this.length; row++) {
       const [kind, subject] = [this.kindOf(row), this.subjectOf(row)]
       if (kind === 'exchange') this.exchanges++
-      if (kind === 'failure') this.failures++
+      if (kind === 'failure' && this.failures === 0)
+        this.failures = this.#list.connections.slice(subject, this.#failures).filter(isListedFailure).length
       if (kind === 'exchange') this.connections.add(this.#list.connection(subject))
     }
   }
@@ -216,13 +222,12 @@ export class RowList {
       const connection = connections[this.#failures]!
       // In live traffic, the response to an attempt can still be on its way.
       if ((connection.time ?? 0) >= until) return
-      if (connection.failure === undefined || !this.#between.includes('failure')) continue
+      if (!isListedFailure(connection) || !this.#between.includes('failure')) continue
       const { names } = connection
       const last = this.length - 1
       const isSame =
         last >= 0 && this.kindOf(last) === 'failure' && connections[this.subjectOf(last)]!.names[1] === names[1]
-      if (isSame || Number(/\d+$/.exec(names[1])) < MIN_BROKER_PORT) continue
-      this.#push('failure', this.#failures)
+      if (!isSame) this.#push('failure', this.#failures)
       this.failures++
     }
   }

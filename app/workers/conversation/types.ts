@@ -61,7 +61,7 @@ export interface ConversationState {
   readonly hasBareWord?: boolean | undefined
   /** The number of exchanges that match the filter. */
   readonly matches: number
-  /** The number of rows for failed connections. */
+  /** The number of failed connections in the list. */
   readonly failures: number
   /** The share of the list that the filter has checked, from 0 to 1. */
   readonly filtered: number
