@@ -46,6 +46,8 @@ test('a dead broker is one finding with its effects, beside the lanes and partit
   await expect(findings).toHaveText([/^WarningBroker 3 .* went down at 9\.3 s.*9\.3 to 37\.7 s/])
   await expect(page.locator('.is-lane')).toHaveText(['Broker 1', 'Broker 2', 'Broker 3'])
   await expect(page.locator('.timeline-mark')).toHaveCount(1)
+  await page.getByRole('tab', { name: /^Groups/ }).click()
+  await expect(page.getByRole('tabpanel', { name: 'Groups' })).toContainText('Only groups with an assignment')
   await page.getByRole('tab', { name: /^Partitions/ }).click()
   await expect(page.getByRole('row', { name: /orders-2/ })).toContainText('Broker 1')
   await page.getByRole('button', { name: 'orders-2', exact: true }).click()

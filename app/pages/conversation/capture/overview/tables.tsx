@@ -213,6 +213,9 @@ export function GroupTable({ groups, scale, onShow }: GroupTableProps) {
         </tbody>
       </table>
       {more}
+      <p className="overview-more">
+        <small>Only groups with an assignment in the capture are listed.</small>
+      </p>
     </>
   )
 }
