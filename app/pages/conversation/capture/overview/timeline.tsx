@@ -23,6 +23,7 @@ const rangeText = ([from, to]: TimeRange): string => `${seconds(from)} to ${seco
 
 /** How many brokers get a lane in the timeline. The table of brokers lists all. */
 const MAX_LANES = 12
+const MAX_MARKS = 1000
 /** Each severity has its own rows, so that no finding covers a more severe one. */
 const MAX_FINDING_ROWS = { error: 3, warning: 2, info: 1 }
 
@@ -31,7 +32,10 @@ const MAX_FINDING_ROWS = { error: 3, warning: 2, info: 1 }
  * over the one that began first, whose start stays visible.
  */
 function stackFindings(findings: readonly Finding[], gap: number): Finding[][] {
-  const incidents = findings.filter(({ cause }) => cause === null).sort((a, b) => a.start - b.start)
+  const incidents = findings
+    .filter(({ cause }) => cause === null)
+    .slice(0, MAX_MARKS)
+    .sort((a, b) => a.start - b.start)
   return Object.entries(MAX_FINDING_ROWS).flatMap(([severity, maxRows]) => {
     const rows: Finding[][] = []
     for (const finding of incidents.filter((one) => one.severity === severity)) {
