@@ -175,7 +175,7 @@ function describeShortage({ short }: Harm): Claim | undefined {
   return names
     ? step(
         'Too few replicas are left',
-        `With the broker gone, too few replicas are in sync to write to ${names}.`,
+        `With the broker gone, too few replicas are in sync to write to ${names} (min.insync.replicas).`,
         ...short,
       )
     : undefined
