@@ -28,6 +28,7 @@ interface RetrySeries {
   readonly error: FrameError | undefined
   /** The batches that these retries have resent. */
   readonly resends: readonly Resend[]
+  readonly failed: readonly FailureSubject[]
 }
 
 interface JudgedRetries {
@@ -75,8 +76,8 @@ export const retries: FindingRule = ({ model, report }) => {
         spanOf: (one) => instant(model.list.time(one)),
         judge(frames, sight) {
           const own = episodes.of(frames)
-          const series = { client, apiKey, error, resends: unique(own.flatMap(({ resends }) => resends)) }
           const failed = own.flatMap((one) => one.failed)
+          const series = { client, apiKey, error, failed, resends: unique(own.flatMap(({ resends }) => resends)) }
           return {
             ...describeRetries(model, series, judgeRetries(model, sight, series, frames), frames),
             targets: failed.length > 0 ? failed : undefined,
@@ -117,8 +118,8 @@ function judgeRetries(
 }
 
 function describeRetries(
-  { list }: ClusterModel,
-  { client, apiKey, error }: RetrySeries,
+  { list, failures }: ClusterModel,
+  { client, apiKey, error, failed }: RetrySeries,
   judged: JudgedRetries,
   frames: readonly number[],
 ): FindingVerdict {
@@ -128,6 +129,9 @@ function describeRetries(
   const retried = `${client.name} retried ${apiName(apiKey)} ${formatTimes(frames.length)} after ${after}${isLong ? `, for ${formatDuration(delay)}` : ''}.`
   const success =
     isIdempotent && !error ? ' It is idempotent, so the broker stored the batch once.' : ' A later request succeeded.'
+  // A later request can succeed because it leaves out what has failed.
+  const failing = new Set(failures.listFailing(client, apiKey))
+  const hasGivenUp = failed.length > 0 && failed.every((one) => failing.has(one))
   const advice = error
     ? adviseOnError(error, apiKey, client)
     : 'Check the broker and the network, and {responseTimeout}.'
@@ -137,7 +141,7 @@ function describeRetries(
     outcome: isRepaired ? repaired : 'failed',
     error: error?.code,
     alike: allClients(`retried ${apiName(apiKey)} after ${after}`),
-    what: retried + (isRepaired ? success : ''),
+    what: retried + (isRepaired && !hasGivenUp ? success : ''),
     advice: isSerious ? adviseFor(client, advice) : '',
     evidence: [
       first >= 0 &&

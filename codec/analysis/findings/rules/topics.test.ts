@@ -59,3 +59,15 @@ it.each<[string, (link: Link, scene: Scene) => unknown]>([
   act(link, scene)
   expect(listCodes(scene)).not.toContain('topic-deleted')
 })
+
+it.each([
+  ['a', true],
+  ['b', false],
+])('after failed retries for the topic a, a write to %s counts as their success: %s', (topic, isSuccess) => {
+  const scene = new Scene()
+  const link = scene.connect()
+  for (const ms of [0, 200, 400]) write(link, ms, -1, UNKNOWN)
+  write(onTopic(link, topic), 600, 0)
+  const { message } = scene.summary().findings.find(({ code }) => code === 'retries')!
+  expect(message.includes('succeeded')).toBe(isSuccess)
+})
