@@ -124,3 +124,12 @@ describe('sound bytes that have the API key of a login', () => {
     expect(secretsIn(decodeAs(hexDecode(hex)!, { format }))).toEqual([])
   })
 })
+
+it.each([
+  ['the level of metadata.version', '\0!\0!\0', 0],
+  ['a short password', '\0u\0p\0', 1],
+  ['a password that is the user name', '\0admin\0admin\0', 1],
+])('tells what ends a broken frame: %s', (_, end, count) => {
+  const bytes = utf8Encode(`\0\0\0\x40\0\0\0\x07\0\0\x7fmetadata.version${end}`)
+  expect(secretsIn(decodeFrame(bytes, { side: 'response', apiKey: 18, version: 4 }))).toHaveLength(count)
+})
