@@ -15,7 +15,11 @@ it.each([
     'error slow-replication',
     /deposits-0 refused writes, and accepted none again.* min\.insync\.replicas/,
   ],
-  ['broker-2-requests', 'error broker-down', /^Broker 3 left .* too few replicas are in sync to write to deposits-0/],
+  [
+    'broker-2-requests',
+    'error broker-down',
+    /^Broker 3 left .* too few replicas are in sync to write to deposits-0 \(min\.insync\.replicas\)/,
+  ],
 ])('%s gives %s', { tags: 'slow' }, async (name, kind, pattern) => {
   const { findings } = await read(name)
   expect(`${findings[0]!.severity} ${findings[0]!.code}`).toBe(kind)

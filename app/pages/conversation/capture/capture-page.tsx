@@ -9,6 +9,7 @@ import {
   useConversation,
   useConversationState,
 } from '../../../features/conversation/conversation-store.ts'
+import type { OpenConversation } from '../../../features/conversation/open-conversation.ts'
 import { storeFiles } from '../../../features/conversation/stored-files.ts'
 import { openFiles } from '../../../features/conversation/open-files.ts'
 import { isServedByCli } from '../../../routing/cli-assets.ts'
@@ -116,6 +117,12 @@ const TABS: Readonly<Record<CaptureTab, Tab>> = {
 const listTabs = ({ counts }: ConversationState, open: CaptureTab): CaptureTab[] =>
   CAPTURE_TABS.filter((id) => id !== 'records' || id === open || counts.records > 0)
 
+function countRecords({ records, state }: OpenConversation): number | undefined {
+  // Live traffic is listed without end, so its 0 is a result.
+  const isPending = records?.status === 'listing' && records.count === 0 && !state?.tap
+  return isPending ? undefined : records?.counted
+}
+
 interface CapturePageProps {
   readonly visit: Visit
   /** For a paste, which is open already: where its frames come from, and the error messages of its text. */
@@ -126,9 +133,7 @@ export function CapturePage({ visit, paste }: CapturePageProps) {
   const isPaste = paste !== undefined
   const state = useConversationState((open) => open.state)
   const failure = useConversationState((open) => open.failure)
-  const records = useConversationState(({ records: all, state: now }) =>
-    all?.status === 'listing' && all.count === 0 && !now?.tap ? undefined : all?.counted,
-  )
+  const records = useConversationState(countRecords)
   const tab = useConversationState((open) => open.tab)
   const hasFinding = useConversationState(({ finding }) => finding !== '')
   const exchange = useConversationState((open) =>
