@@ -145,6 +145,13 @@ function toOutage(model: ClusterModel, { after, before, closed, refused: failed 
   }
 }
 
+/** Whether the Metadata responses since then were all about other partitions. It can have moved unseen. */
+export const isLeaderUnconfirmed = (
+  { brokers }: ClusterModel,
+  { leaderConfirmed }: Partition,
+  since: Micros,
+): boolean => brokers.lastMetadata > since && leaderConfirmed <= since
+
 interface Aftermath extends Pick<Outage, 'start' | 'refused' | 'moved' | 'stuck'> {
   /** The time of the broker's next response. */
   readonly before: Micros
@@ -153,20 +160,19 @@ interface Aftermath extends Pick<Outage, 'start' | 'refused' | 'moved' | 'stuck'
 }
 
 /** A broker that shuts down hands its partitions over first, so that no Metadata response names it afterwards. */
-function measureDelay({ parties, brokers }: ClusterModel, aftermath: Aftermath): number {
+function measureDelay(model: ClusterModel, aftermath: Aftermath): number {
   const { start, before, served, refused, moved, stuck, delisting } = aftermath
   const lastRefusal = (until: number): number => refused.map(openedAt).findLast((time) => time <= until) ?? start
   // Followers stop fetching from a broker that has handed its partitions over. The metadata quorum keeps trying.
   const isFollowing = (one: Session): boolean =>
-    one.party.node !== undefined && one.party.id.includes('-fetcher-') && parties.oldestPending(one) >= 0
+    one.party.node !== undefined && one.party.id.includes('-fetcher-') && model.parties.oldestPending(one) >= 0
   const untilUnfollowed = served.some(isFollowing) ? lastRefusal(Math.min(before, start + MAX_SHUTDOWN_MICROS)) : start
   const untilDelisted = delisting && delisting.listed > start ? lastRefusal(delisting.time) : start
   const untilMoved = ({ confirmed, time }: LeaderChange): number => (confirmed > start ? time : lastRefusal(time))
-  const untilLastNamed = ({ leaderConfirmed }: Partition): number => {
-    // Other clients can keep trying a broker whose partitions no Metadata response has listed since.
-    const isUnconfirmed = brokers.lastMetadata > start && leaderConfirmed <= start
-    return isUnconfirmed ? start : Math.max(Math.min(leaderConfirmed, before), lastRefusal(before))
-  }
+  const untilLastNamed = (one: Partition): number =>
+    isLeaderUnconfirmed(model, one, start)
+      ? start
+      : Math.max(Math.min(one.leaderConfirmed, before), lastRefusal(before))
   const ends = [untilUnfollowed, untilDelisted, ...moved.map(untilMoved), ...stuck.map(untilLastNamed)]
   return ends.reduce((max, time) => Math.max(max, time - start), 0)
 }

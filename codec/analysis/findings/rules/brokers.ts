@@ -6,7 +6,7 @@ import type { Micros } from '../../../conversation/units.ts'
 import { traitsOf } from '../../api-traits.ts'
 import type { Drop } from '../../model/brokers.ts'
 import type { ClusterModel } from '../../model/model.ts'
-import { findOutages, MAX_SHUTDOWN_MICROS, type Outage } from '../../model/outages.ts'
+import { findOutages, isLeaderUnconfirmed, MAX_SHUTDOWN_MICROS, type Outage } from '../../model/outages.ts'
 import type { Session } from '../../model/parties.ts'
 import { type LeaderChange, NO_LEADER, type Partition } from '../../model/partitions.ts'
 import type { Shortage } from '../../model/shortages.ts'
@@ -48,6 +48,8 @@ interface JudgedOutage extends Harm {
   readonly isLong: boolean
   /** Whether partitions were left without a working leader. */
   readonly isOffline: boolean
+  /** The partitions that evidently stayed with it. */
+  readonly unmoved: readonly Partition[]
   /** When the cluster had got over it. */
   readonly until: Micros
 }
@@ -124,7 +126,9 @@ function judgeOutage(
   // The controller notices a crash after broker.session.timeout.ms, and removes the broker from the ISR at the same time.
   const settled = isOffline ? (end ?? model.list.endTime) : Math.max(start, ...moved.slice(-1).map(({ time }) => time))
   const until = Math.max(settled, stall?.end ?? start, end ?? start)
-  return { outage, stall, isLong, isOffline, until, short: findShort(model, node, start, end) }
+  const hasAllMetadata = sight.keptAll(start, end ?? Infinity, [API.Metadata])
+  const unmoved = isLong && hasAllMetadata ? stuck.filter((one) => !isLeaderUnconfirmed(model, one, start)) : []
+  return { outage, stall, isLong, isOffline, unmoved, until, short: findShort(model, node, start, end) }
 }
 
 function judgeDelisting(model: ClusterModel, node: number, drop: Drop, waits: readonly Wait[]): Delisting | undefined {
@@ -232,13 +236,13 @@ function describeStop(model: ClusterModel, { outage, isLong, stall }: JudgedOuta
   )
 }
 
-function describeLeaderless({ outage: { offline, stuck }, isLong }: JudgedOutage): Claims {
+function describeLeaderless({ outage: { offline }, unmoved }: JudgedOutage): Claims {
   // Partitions in use come first.
   const leaderless = [...new Set(offline)].sort((a, b) => b.lastUsed - a.lastUsed || 0)
   const claim = (text: string, all: readonly Partition[]): Claim | false =>
     all.length > 0 &&
     step('The partitions are offline', `${text} ${formatPartitions(all)}.`, ...all.map(({ leader }) => leader.at()))
-  return [claim('No leader was left for', leaderless), isLong && claim('No other broker took over', stuck)]
+  return [claim('No leader was left for', leaderless), claim('No other broker took over', unmoved)]
 }
 
 function describeOutage(model: ClusterModel, judged: JudgedOutage, moves: OwnMoves): RuleResult {
