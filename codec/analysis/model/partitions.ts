@@ -105,6 +105,11 @@ export class Partition {
     readonly index: number,
   ) {}
 
+  /** @internal Itself, or the one that it has been merged into. */
+  get current(): Partition {
+    return this.mergedInto ?? this
+  }
+
   /** `orders-2`. */
   get name(): string {
     return this.index < 0 ? this.topic.name : `${this.topic.name}-${this.index}`

@@ -60,7 +60,8 @@ export class Truncations {
   constructor(private readonly partitions: Partitions) {}
 
   takeStored(frame: SeenFrame, write: Write, row: PartitionRow): void {
-    const { partition, records } = write
+    const { records } = write
+    const partition = write.partition.current
     // A topic that is created again starts over, also if no frame shows that.
     if (row.offset === 0) partition.acknowledged = undefined
     const acknowledged = (partition.acknowledged ??= new Acknowledged(row.offset))
@@ -128,7 +129,7 @@ function isReassigned(write: Write, offset: number, acknowledged: Acknowledged):
     !earlier.listener.clusterId ||
     !session.listener.clusterId ||
     earlier.listener.clusterId === session.listener.clusterId
-  const leader = partition.leader.at()
+  const leader = partition.current.leader.at()
   const hasNewLeader =
     earlier.listener !== session.listener && leader?.isInferred === false && leader.frame > acknowledged.response
   const hasRestarted = earlier.listener === session.listener && earlier.connection.closed?.by === 'broker'

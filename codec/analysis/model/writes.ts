@@ -147,7 +147,7 @@ export class Writes {
       const write =
         writes[i]?.partition === partition
           ? writes[i]
-          : (byPartition ??= new Map(writes.map((one) => [one.partition, one]))).get(partition)
+          : (byPartition ??= new Map(writes.map((one) => [one.partition.current, one]))).get(partition)
       if (write && row.error === 0) this.#store(frame, write, row)
       else if (write) {
         write.outcome = isOutcomeUnknown(row.error) ? 'unknown' : 'rejected'
@@ -169,11 +169,12 @@ export class Writes {
    */
   takeFetchedBatch(partition: Partition, batch: BatchCursor, frame: number, place: number): void {
     const write = this.#byCrc.get(batch.crc)
-    if (write?.partition === partition) addOffset(write, batch.baseOffset, { frame, field: 'Records', place })
+    if (write?.partition.current === partition) addOffset(write, batch.baseOffset, { frame, field: 'Records', place })
   }
 
   #store(frame: SeenFrame, write: Write, row: PartitionRow): void {
-    const { partition, resend } = write
+    const { resend } = write
+    const partition = write.partition.current
     write.outcome = 'stored'
     if (this.#unsettled.get(write.id) === write) this.#unsettled.delete(write.id)
     if (row.offset < 0) return
@@ -238,7 +239,7 @@ function addOffset(write: Write, offset: number, source: FieldRef): void {
 }
 
 function isResend({ list, index }: SeenFrame, earlier: Write, write: Write): boolean {
-  if ((earlier.partition.mergedInto ?? earlier.partition) !== write.partition) return false
+  if (earlier.partition.current !== write.partition) return false
   if (isDeduplicated(earlier, write)) return true
   // The next record of an idempotent producer can have the same content. A resend under a new epoch has too.
   if (write.producerId >= 0 && write.producerId === earlier.producerId && write.epoch === earlier.epoch) return false

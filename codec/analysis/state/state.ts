@@ -155,7 +155,7 @@ const isActive = (state: string | undefined): boolean => state !== undefined && 
 const isInUserTopic = ({ topic }: Partition): boolean => !topic.name.startsWith('__')
 
 const partitionsOf = (subjects: readonly StateSubject[]): Partition[] => [
-  ...new Set(subjects.flatMap((one) => (one instanceof Partition ? (one.mergedInto ?? one) : []))),
+  ...new Set(subjects.flatMap((one) => (one instanceof Partition ? one.current : []))),
 ]
 
 /** Returns a subject's section, with a key that is equal for subjects that share one. */

@@ -95,8 +95,7 @@ export const keyInTwoPartitions: FindingRule = ({ model, notes, report }) => {
       } = batch
       const log = model.partitions.of(batch.set)
       // A topic that is created again has new logs.
-      const isCurrent = (other: Partition): boolean =>
-        log.topic.partitions.get(other.index) === (other.mergedInto ?? other)
+      const isCurrent = (other: Partition): boolean => log.topic.partitions.get(other.index) === other.current
       let isReported = false
       forEachKey(records, (start, end, record) => {
         if (isReported || end - start > MAX_KEY_BYTES) return

@@ -126,9 +126,12 @@ function describeRetries(
   const { isRepaired, isSerious, isIdempotent, delay, first } = judged
   const isLong = delay >= LONG_RECOVERY_MICROS
   const after = error?.name ?? 'no response'
-  const retried = `${client.name} retried ${apiName(apiKey)} ${formatTimes(frames.length)} after ${after}${isLong ? `, for ${formatDuration(delay)}` : ''}.`
+  const heldUp = isLong ? ` A batch was held up for ${formatDuration(delay)}.` : ''
+  const retried = `${client.name} retried ${apiName(apiKey)} ${formatTimes(frames.length)} after ${after}.${heldUp}`
   const success =
-    isIdempotent && !error ? ' It is idempotent, so the broker stored the batch once.' : ' A later request succeeded.'
+    isIdempotent && !error
+      ? ' The producer is idempotent, so the broker stored the batch once.'
+      : ' A later request succeeded.'
   // A later request can succeed because it leaves out what has failed.
   const failing = new Set(failures.listFailing(client, apiKey))
   const hasGivenUp = failed.length > 0 && failed.every((one) => failing.has(one))
