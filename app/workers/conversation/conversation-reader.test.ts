@@ -152,6 +152,12 @@ it('remarks on a refused connection that no finding shows', async () => {
   expect(state.remarks).toEqual(['127.0.0.1:27191 refused the connection: 11 attempts.'])
 })
 
+it('offers each address of a broker once for a filter', async () => {
+  const { broker } = (await opened(fileOf('kcat-group-sll.pcap'))).reader.names()
+  expect(broker.length).toBeGreaterThan(0)
+  expect(broker).toEqual([...new Set(broker)])
+})
+
 it('counts each failed connection, with a filter and in a saved capture too', async () => {
   const page = await opened(fileOf('misleading-symptoms/zookeeper-stop.pcap'))
   const saved = await opened(new File([await page.reader.export('pcapng')], 'saved.pcapng'))

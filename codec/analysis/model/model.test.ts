@@ -79,3 +79,13 @@ it.each([1, 64, 65, 100_000])('samples %i items in order, with the first and the
   expect([items[0], items.at(-1), items.length <= 65]).toEqual([0, count - 1, true])
   expect(items).toEqual([...new Set(items)].sort((a, b) => a - b))
 })
+
+it.each([1, 3, 500])('%i connections to an address share one listener, also before their first frame', (length) => {
+  const scene = new Scene()
+  const { parties } = scene.model
+  const links = Array.from({ length }, () => scene.connect())
+  const early = parties.sessions
+  expect(parties.listeners.size).toBe(0)
+  for (const link of links) link.call(0, 'ApiVersions v0')
+  expect(new Set([...early, ...parties.sessions].map(({ listener }) => listener)).size).toBe(1)
+})

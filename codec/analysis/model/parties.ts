@@ -160,7 +160,8 @@ export class Parties {
   /** The software that each client id has named first. */
   readonly software = new Map<string, Software>()
   readonly #sessions: Session[] = []
-
+  /** With those of stand-ins. An address keeps its one listener, because callers use that as a key. */
+  readonly #allListeners = new Map<string, Listener>()
   readonly #softwareByHash = new Map<number, Software | undefined>()
 
   /** Has the clients of stand-ins. */
@@ -199,14 +200,12 @@ export class Parties {
 
   #listenerOf(connection: Connection): Listener {
     const address = endpointsOf(connection).broker
-    return (
-      this.listeners.get(address) ?? {
-        address,
-        normal: normaliseAddress(address),
-        firstResponse: Infinity,
-        lastResponse: -Infinity,
-      }
-    )
+    let listener = this.#allListeners.get(address)
+    if (!listener) {
+      listener = { address, normal: normaliseAddress(address), firstResponse: Infinity, lastResponse: -Infinity }
+      this.#allListeners.set(address, listener)
+    }
+    return listener
   }
 
   clientAt(host: string, id: string): Client {
