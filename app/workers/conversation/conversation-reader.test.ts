@@ -153,7 +153,7 @@ it('remarks on a refused connection that no finding shows', async () => {
 })
 
 it('offers each address of a broker once for a filter', async () => {
-  const { broker } = (await opened(fileOf('kcat-group-sll.pcap'))).reader.names()
+  const { broker = [] } = (await opened(fileOf('kcat-group-sll.pcap'))).reader.names()
   expect(broker.length).toBeGreaterThan(0)
   expect(broker).toEqual([...new Set(broker)])
 })
