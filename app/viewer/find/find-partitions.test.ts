@@ -17,6 +17,7 @@ import {
 } from '../../../codec/index.ts'
 import { ordersMetadata } from '../../../codec/testdata/large-frames.ts'
 import { findMatches } from './find-matches.ts'
+import { groupRows } from './row-groups.ts'
 
 const idOf = (topic: number): string => `${String(topic).padStart(21, 'B')}A`
 
@@ -91,4 +92,13 @@ it('tells an under-replicated ISR from a whole one of the same length', () => {
   const bytes = ordersMetadata([whole, { isrNodes: [1, 2] }, whole])
   const layout = decodeFrame(bytes, { side: 'response', apiKey: API.Metadata, version: 12 })
   expect(findPlaces(layout, 'under-replicated')).toEqual(['orders-1 / IsrNodes'])
+})
+
+it.each([1, 3, 500])('tests %i whole and as many under-replicated ISRs as two groups', (count) => {
+  const pair: StructValue[] = [{ replicaNodes: [1, 2], isrNodes: [1, 2] }, { isrNodes: [1, 2] }]
+  const bytes = ordersMetadata(Array.from({ length: count }, () => pair).flat())
+  const layout = decodeFrame(bytes, { side: 'response', apiKey: API.Metadata, version: 12 })
+  const isrGroups = groupRows(layout).filter(([row]) => layout.path(row!).endsWith('.IsrNodes'))
+  expect(isrGroups.map(({ length }) => length)).toEqual([count, count])
+  expect(findPlaces(layout, 'under-replicated')).toHaveLength(count)
 })

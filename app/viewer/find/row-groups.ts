@@ -1,5 +1,5 @@
 /** A large frame has many rows, but few fields, and few values in each. So a query tests one row of each group. */
-import { hasMeaningByValue, type Layout, type NodeShape } from '../../../codec/index.ts'
+import { hasMeaningByValue, type Layout, listUnderReplicated, type NodeShape } from '../../../codec/index.ts'
 
 type RowGroups = readonly (readonly number[])[]
 
@@ -21,9 +21,11 @@ function append<Key>(groups: Map<Key, number[]>, key: Key, row: number): void {
   else groups.set(key, [row])
 }
 
+/** Under-replicated ISRs are a group of their own, because their mark does not follow from their value. */
 function groupByShape(layout: Layout): number[][] {
-  const groups = new Map<NodeShape, number[]>()
-  for (let row = 0; row < layout.rowCount; row++) append(groups, layout.shape(row), row)
+  const marked = new Set(listUnderReplicated(layout))
+  const groups = new Map<NodeShape | 'marked', number[]>()
+  for (let row = 0; row < layout.rowCount; row++) append(groups, marked.has(row) ? 'marked' : layout.shape(row), row)
   return [...groups.values()]
 }
 

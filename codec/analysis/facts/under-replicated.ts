@@ -5,7 +5,7 @@ export const UNDER_REPLICATED = 'under-replicated'
 
 const MESSAGES = new Set(['MetadataResponse', 'DescribeTopicPartitionsResponse'])
 
-export const ISR_FIELD = 'IsrNodes'
+const ISR_FIELD = 'IsrNodes'
 
 /** The rows of their ISR arrays, at any depth below `top`. */
 export function listUnderReplicated(layout: Layout, top = 0): number[] {

@@ -1,5 +1,4 @@
 /** Finds the meaning of a row's value in the tables of the catalog: its name, the other named values, and its bits. */
-import { ISR_FIELD } from '../../analysis/facts/under-replicated.ts'
 import {
   type FieldMeaning,
   type MeaningBitGroup,
@@ -67,10 +66,13 @@ export function knownMeaningOf(layout: Layout, row: number): KnownMeaning | unde
   return { is: found.is, ...(table ? { table, tableName } : {}) }
 }
 
-/** Whether equal values mean the same in all rows of this shape. An ISR, and a batch's times, offsets and CRCs, depend on other rows. */
+/**
+ * Whether equal values mean the same in all rows of this shape, apart from the mark of an under-replicated ISR. In a
+ * batch, times, offsets and CRCs depend on other rows.
+ */
 export function hasMeaningByValue(layout: Layout, row: number): boolean {
-  const { region, name } = layout.shape(row)
-  return region !== 'batch' && region !== 'record' && name !== ISR_FIELD && !ruleOf(layout, row)?.by
+  const { region } = layout.shape(row)
+  return region !== 'batch' && region !== 'record' && !ruleOf(layout, row)?.by
 }
 
 /** The table that another field of the same struct selects. */
