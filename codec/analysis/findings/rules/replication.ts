@@ -35,14 +35,18 @@ export const slowReplication: FindingRule = (context) => ({
 
 /** The follower that the others have waited for, if later metadata shows it. */
 function findDropout(
-  { partitions }: ClusterModel,
+  { partitions, brokers }: ClusterModel,
   topics: readonly string[],
-  start: number,
+  { start, waits }: Delay,
 ): [number, Partition] | undefined {
+  const leaders = unique(waits.map(({ session }) => brokers.nodeAt(session.listener)))
+  // A leader that stalls leaves the ISR too, but no request to it has waited for it as a follower.
+  const mayBeFollower = (node: number): boolean => leaders.some((leader) => leader !== node)
   for (const topic of partitions.topics.filter(({ name }) => topics.includes(name)))
     for (const partition of topic.partitions.values()) {
       const { replicas, isr } = partition
-      const node = isr.time > start ? replicas?.find((one) => !isr.value!.includes(one)) : undefined
+      const node =
+        isr.time > start ? replicas?.find((one) => !isr.value!.includes(one) && mayBeFollower(one)) : undefined
       if (node !== undefined) return [node, partition]
     }
   return undefined
@@ -106,7 +110,7 @@ function describeSlowReplication(context: RuleContext, sight: Sight, delay: Dela
   // A heartbeat says least about followers.
   const example = write ? maxBy(writes, lengthOf) : longest
   const isLeaderResponsive = example.meanwhile >= 0
-  const [node, partition] = findDropout(model, topics, start) ?? []
+  const [node, partition] = findDropout(model, topics, delay) ?? []
   const dropout =
     partition &&
     step(
