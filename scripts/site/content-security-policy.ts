@@ -24,6 +24,9 @@ export const POLICY = Object.entries(DIRECTIVES)
 
 const META = `<meta http-equiv="Content-Security-Policy" content="${POLICY}" />`
 
+/** A link to another site loads nothing until it is followed, and only crawlers read the canonical link. */
+const LOADS_NOTHING = /<a href="https:\/\/|<link rel="canonical" href="https?:\/\//g
+
 /** Writes the policy at the top of built pages. Not in development, because React's refresh needs an inline script. */
 export function contentSecurityPolicy(): Plugin {
   return {
@@ -50,8 +53,7 @@ export function policyViolations(html: string): string[] {
   }
   for (const [tag] of html.matchAll(/<[a-z][^>]*\sstyle=[^>]*>/gi)) found.push(`it has an inline style: ${tag}`)
   for (const [tag] of html.matchAll(/<[a-z][^>]*\son[a-z]+=[^>]*>/gi)) found.push(`it has an inline handler: ${tag}`)
-  // A link to another site loads nothing until it is followed.
-  for (const [, url = ''] of html.replaceAll('<a href="https://', '').matchAll(/\s(?:src|href)="([^"]*)"/gi)) {
+  for (const [, url = ''] of html.replaceAll(LOADS_NOTHING, '').matchAll(/\s(?:src|href)="([^"]*)"/gi)) {
     if (/^(?:[a-z]+:)?\//i.test(url)) found.push(`it leaves the folder it is served from: ${url}`)
   }
   return found

@@ -79,6 +79,9 @@ describe('policyViolations', () => {
     ['an inline handler', '<p onclick="go()">x</p>'],
     ['another host', '<img src="https://example.org/x.png">'],
     ['another host without a scheme', '<img src="//example.org/x.png">'],
+    ['a script of another host', '<script src="https://example.org/x.js"></script>'],
+    ['a style sheet of another host', '<link rel="stylesheet" href="https://example.org/x.css">'],
+    ['a style sheet that is also canonical', '<link rel="canonical stylesheet" href="https://example.org/x.css">'],
     ['the root of its host', '<img src="/x.png">'],
   ])('finds %s', (_, body) => {
     expect(policyViolations(withBody(body))).toHaveLength(1)
@@ -91,6 +94,10 @@ describe('policyViolations', () => {
 
 describe('the URLs given to the build', () => {
   const parts = { ...text, path: 'api/Fetch/' }
+
+  it.each(['https://example.org/a', 'http://example.org'])('give a page that can be published at %s', (SITE_URL) => {
+    expect(policyViolations(pageFrom(TEMPLATE, parts, readSiteUrls({ SITE_URL }).site))).toEqual([])
+  })
 
   it('are in link previews, the sitemap and robots.txt', () => {
     const { site } = readSiteUrls({ SITE_URL: 'https://example.org/a' })
