@@ -14,6 +14,7 @@ import {
   readAs,
   RecordReader,
   withRecords,
+  withRewrites,
   worstOf,
   type LayoutVerdict,
   type ResponseMismatch,
@@ -110,7 +111,9 @@ export async function* decodeFrames(
   const records = new RecordReader({ topics: reader.topics })
   for (const [id, name] of topicNames) reader.nameTopic(id, name)
   for await (const found of frames) {
-    const diagnosed = diagnoseFound(found, { ...(!found.sure && markerKeyIn(topic, found.bytes)), ...chosen })
+    const request = found.request ?? requests.remove(found.partner)
+    const alone = diagnoseFound(found, { ...(!found.sure && markerKeyIn(topic, found.bytes)), ...chosen })
+    const diagnosed = request ? withRewrites(alone, request) : alone
     const read = topic === undefined ? diagnosed.layout : readAs(diagnosed.layout, '', `topic:${topic}`)
     const frame = {
       index,
@@ -135,7 +138,6 @@ export async function* decodeFrames(
     const severity = worstOf([diagnosis, ...spaces.slice(1).flatMap(({ problems }) => problems)])
     const verdict = judgeDiagnosis(diagnosis, spaces.slice(1), found.spec)
     if (diagnosis.spec.side === 'request') requests.add(index, found.bytes, diagnosis.spec)
-    const request = found.request ?? requests.remove(found.partner)
     const mismatches = withPairing(request ? checkResponse(layout, request, { races: 'remark' }) : [], found)
     yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, verdict, mismatches, severity }
     // A closed pipe is noticed only if other events can be handled in between.

@@ -1,5 +1,5 @@
 /** A decoded frame as the JSON that docs/json-output.md documents. Programs depend on the names of the fields. */
-import type { Fix, Foreign, Layout, Problem, Range, Explanation, Value } from '../../codec/index.ts'
+import type { Foreign, Layout, Problem, Range, Explanation, Value } from '../../codec/index.ts'
 import {
   allPaths,
   EncodeError,
@@ -16,7 +16,6 @@ import {
   formatViolation,
   getApi,
   hexEncode,
-  hexPairs,
   isMisread,
   maskBytes,
   maskHex,
@@ -31,6 +30,7 @@ import {
   severityOfMismatch,
 } from '../../codec/index.ts'
 import type { DiagnosedFrame } from './decode-frames.ts'
+import { fixHex, rewriteHex } from './fix-hex.ts'
 import { otherFits } from './other-fits.ts'
 import type { Json } from './json-pieces.ts'
 
@@ -233,7 +233,7 @@ function explanationJson(
   secrets: readonly Range[],
   showSecrets: boolean,
 ): Json {
-  const { apiKey = null, version = null, side = null, headerVersion = null, problems, fix } = explanation
+  const { apiKey = null, version = null, side = null, headerVersion = null, problems, fix, rewrite } = explanation
   return {
     what: explanationTitle(explanation),
     why: formatExplanation(explanation),
@@ -243,26 +243,12 @@ function explanationJson(
     headerVersion,
     problems: problems.map((problem) => problemJson(problem)),
     fix: fix ? { start: fix.start, end: fix.end, hex: fixHex(fix, bytes, secrets, showSecrets) } : null,
+    ...(rewrite && {
+      rewrite: {
+        version: rewrite.spec.version!,
+        hex: rewriteHex(rewrite, bytes, secrets, showSecrets),
+        filled: rewrite.filled.map(({ path, source }) => ({ path, source })),
+      },
+    }),
   }
-}
-
-/**
- * The new bytes for the range of a fix. They are made from the changes and the bytes between them, so that secret bytes
- * stay masked. The result is cut to the range, because the first and last change can begin or end with unchanged bytes.
- */
-function fixHex(
-  { start, end, changes }: Fix,
-  bytes: Uint8Array,
-  secrets: readonly Range[],
-  showSecrets: boolean,
-): string {
-  const sorted = changes.toSorted((a, b) => a.start - b.start)
-  const from = sorted[0]?.start ?? start
-  let at = from
-  const pairs = sorted.flatMap((change) => {
-    const between = hexPairs(bytes, secrets, at, change.start)
-    at = change.end
-    return [...between, ...hexPairs(change.bytes, showSecrets ? [] : (change.secrets ?? []))]
-  })
-  return pairs.slice(start - from, pairs.length - (at - end)).join('')
 }

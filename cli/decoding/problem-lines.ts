@@ -27,6 +27,7 @@ import {
 } from '../../codec/index.ts'
 import type { Ink, Paint } from '../process/colours.ts'
 import type { DiagnosedFrame } from './decode-frames.ts'
+import { rewriteHex } from './fix-hex.ts'
 import { nameOf, otherFits, type OtherFit } from './other-fits.ts'
 
 const INKS: Readonly<Record<Severity, Ink>> = { error: 'error', incomplete: 'error', warning: 'warning', info: 'dim' }
@@ -74,6 +75,7 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
     ...explanations.map((explanation) => [
       `${paint('bold', explanationTitle(explanation))}${unlessPrinted(formatExplanation(explanation))}`,
       ...fixText(explanation, layout.bytes, secrets, showSecrets),
+      ...rewriteText(explanation, layout.bytes, secrets, showSecrets),
     ]),
     ...others.slice(0, MAX_ALTERNATIVES).map(({ what, why }) => [`${paint('bold', what)}: ${why}`]),
   ]
@@ -132,7 +134,7 @@ function moreText(others: readonly OtherFit[]): string[] {
 
 /** The bytes that a fix changes, and the new bytes. */
 function fixText(
-  { fix }: Explanation,
+  { rewrite, fix = rewrite?.fix }: Explanation,
   bytes: Uint8Array,
   secrets: Parameters<typeof hexPairs>[1],
   showSecrets: boolean,
@@ -143,6 +145,18 @@ function fixText(
   return more > 0 ? [...shown, `and ${plural(more, 'more change')} (--format json has the whole fix)`] : shown
 }
 
+/** The whole response after a rewrite, which can change more places than anyone would correct by hand. */
+function rewriteText(
+  { rewrite }: Explanation,
+  bytes: Uint8Array,
+  secrets: Parameters<typeof hexPairs>[1],
+  showSecrets: boolean,
+): string[] {
+  if (!rewrite || rewrite.bytes.length > MAX_REWRITE_BYTES) return []
+  return [`As v${rewrite.spec.version!}: ${rewriteHex(rewrite, bytes, secrets, showSecrets)}`]
+}
+
+const MAX_REWRITE_BYTES = 1024
 const MAX_CHANGES = 8
 const MAX_CHANGE_BYTES = 16
 

@@ -6,6 +6,7 @@ import type { Layout } from '../layout/layout.ts'
 import type { Problem, ProblemCode, Severity } from '../layout/problem.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import type { Remark } from './remarks.ts'
+import type { NoRewrite, Rewrite } from './rewrite/with-rewrites.ts'
 
 /** A mistake that explains the bytes, or another format, API or version that the bytes fit without changes. */
 export type ExplanationCode =
@@ -121,6 +122,17 @@ export interface Explanation extends FrameSpec {
   readonly fix?: Fix
   /** How to read the fixed bytes. */
   readonly fixedSpec?: FrameSpec
+  /**
+   * For a response that fits another version than that of its known request: its values in the right version. This is no
+   * `fix`, because the result does not have the explanation's version.
+   * @internal
+   */
+  readonly rewrite?: Rewrite
+  /**
+   * Or why it cannot be written in that version.
+   * @internal
+   */
+  readonly noRewrite?: NoRewrite
   /**
    * Why it is uncertain: the frame is more likely just truncated (`cut`), other explanations are about as likely
    * (`others`), the values are still absurd after the fix (`values`), or the evidence is so weak that an unknown mistake

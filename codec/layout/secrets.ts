@@ -8,7 +8,7 @@ import { contentStart } from './read-value.ts'
 export const MASK = '\u2022'.repeat(8)
 
 /** Shown instead of a secret byte in hexadecimal. */
-const MASKED_BYTE = '**'
+export const MASKED_BYTE = '**'
 
 /** Two characters for each byte: hexadecimal digits, or asterisks for a secret one. */
 export function hexPairs(bytes: Uint8Array, secrets: readonly Range[], start = 0, end = bytes.length): string[] {

@@ -18,6 +18,7 @@ import { int32At } from '../../bytes/numbers.ts'
 import { isSizeChange } from '../cause/change-bytes.ts'
 import { fieldNameOf } from '../cause/sites.ts'
 import { type SentenceContext, SENTENCES, TITLES } from './explanation-texts.ts'
+import { withRewriteAdvice } from './format-rewrite.ts'
 
 const PROTOCOL_NAMES: Record<ForeignProtocol, (facts: ExplanationDetails) => string> = {
   'http-request': (f) => `an HTTP request (${f.line})`,
@@ -136,12 +137,13 @@ export function formatCauses(explanation: Explanation): { causes: FormattedCause
     .sort((a, b) => a.at.offset - b.at.offset)
     .map(({ code: own, at, facts }) => {
       const context = { ...sentenceContext(at, facts, named, side, apiKey), finalSize, isOneOfSeveral }
+      const advice = adviseOnCause(own, context)
       return {
         code: own,
         at,
         facts,
         title: explanationTitle({ code: own, version, facts }),
-        ...adviseOnCause(own, context),
+        ...(own === code ? withRewriteAdvice(advice, explanation) : advice),
       }
     })
   const isSizeSaid = finalSize === undefined || causes.some((cause) => cause.code.startsWith('size-'))

@@ -5,7 +5,7 @@
  */
 import { hexDigits } from '../../bytes/hex.ts'
 import type { Range } from '../../bytes/range.ts'
-import { apiName } from '../../catalog/api-keys.ts'
+import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { isBroken } from '../../layout/problem.ts'
 import { Field } from '../field.ts'
@@ -56,10 +56,10 @@ const listStructArrays = bySchema(({ name, type }) =>
   type.kind === 'array' && type.element.kind === 'struct' ? name : [],
 )
 
-const fieldAt = (layout: Layout, path: string): Field => new Field(layout, layout.row(path))
+export const fieldAt = (layout: Layout, path: string): Field => new Field(layout, layout.row(path))
 
 /** Checksums are not verified. Fields that a log omits could have any value, and so could those of a newer version. */
-const isReadable = ({ layout: { tape, subject }, row }: Field): boolean =>
+export const isReadable = ({ layout: { tape, subject }, row }: Field): boolean =>
   row >= 0 &&
   subject.readAs === undefined &&
   !tape.problems.some(({ code, severity }) => isBroken(severity) || code === 'left-out' || code === 'too-many-rows')
@@ -84,6 +84,28 @@ function checkPairing({ request, response }: Pair, report: Report): void {
       label: 'No response is expected',
       rule: 'A broker sends no response to a Produce request with Acks 0.',
     })
+}
+
+/** The version that a client reads a response in. A broker refuses every version of ApiVersions with a v0 body (KIP-511). */
+export function expectedVersion(response: Layout, request: Layout): number | undefined {
+  const { apiKey, version } = request.subject
+  const isRefusal =
+    apiKey === API.ApiVersions && fieldAt(response, 'body.ErrorCode').number === ERROR.UNSUPPORTED_VERSION
+  return isRefusal ? 0 : version
+}
+
+function checkVersion({ request, response }: Pair, report: Report): void {
+  const [own, asked] = [response, request].map(({ layout: { subject } }) => subject.readAs ?? subject.version)
+  if (own === undefined || asked === undefined || own === asked || !exists(response)) return
+  if (own === expectedVersion(response.layout, request.layout)) return
+  report({
+    field: response,
+    asked: fieldAt(request.layout, 'header.apiVersion'),
+    code: 'response-version',
+    title: `The response is decoded as v${response.version}, but the request has v${request.version}.`,
+    label: `Should be v${request.version}`,
+    rule: 'A response does not state its version: the client decodes it in the version of its request.',
+  })
 }
 
 function checkBodies(bodies: Pair, add: (kind: Kind, breach: Breach) => void): void {
@@ -156,7 +178,7 @@ export function checkResponse(
   }
   const asked = request ? fieldAt(request, 'body') : new Field(response, -1)
   const bodies = { api: apiName(apiKey), request: asked, asked, response: fieldAt(response, 'body') }
-  if (request) checkPairing(bodies, (breach) => add('pairing', breach))
+  if (request) for (const check of [checkPairing, checkVersion]) check(bodies, (breach) => add('pairing', breach))
   const isComparable = !request || (version === request.subject.version && isReadable(asked))
   if (isComparable && isReadable(bodies.response)) checkBodies(bodies, add)
   return found.sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))

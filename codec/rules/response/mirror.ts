@@ -162,6 +162,9 @@ export class SubjectMatcher {
   }
 }
 
+/** The fields of the body that a response without an error repeats, if its request has them. */
+export const ECHOED_FIELDS: readonly string[] = ['MemberId', 'ProtocolType', 'EndpointType', 'ProtocolName']
+
 /** For a field of both bodies. Either side may leave it empty. */
 const echoes =
   (name: string): StructRule =>
@@ -193,9 +196,7 @@ const hasResultForEach =
   }
 
 export const MIRROR_RULES: RulesByField = {
-  MemberId: echoes('MemberId'),
-  ProtocolType: echoes('ProtocolType'),
-  EndpointType: echoes('EndpointType'),
+  ...Object.fromEntries(ECHOED_FIELDS.map((name) => [name, echoes(name)])),
   Results: hasResultForEach('Results', 'Creations'),
   FilterResults: hasResultForEach('FilterResults', 'Filters'),
   ProtocolName(pair, report): void {

@@ -1,0 +1,54 @@
+/** A response in the layout of another version than its request's. */
+import { expect, it } from 'vitest'
+import { encodeFrame, getApi, hexEncode, utf8Encode, type Value } from '../../../codec/index.ts'
+import { runWith } from '../../testing/fake-io.ts'
+
+const REQUEST = '00000019000a00040000000300036170700000020862696c6c696e6700'
+const AS_V3 = '0000001f000000030000000000000000000000010a6c6f63616c686f73740000238400'
+const AS_V4 = '00000029000000030000000000020862696c6c696e67000000010a6c6f63616c686f7374000023840000000000'
+
+const decode = (lines: readonly string[], ...options: string[]) => runWith(['decode', ...options], lines.join('\n'))
+
+async function firstReading(lines: readonly string[], ...options: string[]): Promise<unknown> {
+  const { out } = await decode(lines, '--format', 'json', ...options)
+  return (JSON.parse(out) as { frames: { readings: unknown[] }[] }).frames.at(-1)!.readings[0]
+}
+
+it('prints the response in the version of its request, which then decodes without a remark', async () => {
+  const { out, status } = await decode([REQUEST, AS_V3])
+  expect(status).toBe(1)
+  expect(out).toContain('Cause: The bytes fit the response of FindCoordinator v3, not v4. Write the same values as v4.')
+  expect(out).toContain(`As v4: ${AS_V4}`)
+  const fixed = await decode([REQUEST, AS_V4])
+  expect(fixed.status).toBe(0)
+  expect(fixed.out).not.toContain('warning')
+})
+
+it('adds the rewrite to the JSON, and leaves the version and the fix of the reading as they were', async () => {
+  expect(await firstReading([REQUEST, AS_V3])).toMatchObject({
+    what: 'Other version: v3',
+    version: 3,
+    fix: null,
+    rewrite: { version: 4, hex: AS_V4, filled: [{ path: 'body.Coordinators[].Key', source: 'request' }] },
+  })
+})
+
+it('has no rewrite for a response without its request', async () => {
+  const reading = await firstReading([AS_V3], '--api', 'FindCoordinator', '--version', '4', '--side', 'response')
+  expect(reading).toMatchObject({ what: 'Other version: v3' })
+  expect(reading).not.toHaveProperty('rewrite')
+})
+
+it('masks a secret in the rewrite, unless secrets are shown', async () => {
+  const { apiKey } = getApi('CreateDelegationToken')!
+  const hmac = utf8Encode('spindle-and-bobbin')
+  const frame = (side: 'request' | 'response', version: number, body: Value): string =>
+    hexEncode(encodeFrame({ side, apiKey, version, header: { correlationId: 7 }, body }))
+  const token = { principalType: 'User', principalName: 'weaver', tokenId: 'token-1', hmac }
+  const lines = [frame('request', 3, {}), frame('response', 1, token)]
+  const fixText = async (...options: string[]) => (await decode(lines, ...options)).out.split('Fixes and')[1]!
+  expect(await fixText()).toContain('**'.repeat(hmac.length))
+  expect((await fixText()).replaceAll(' ', '')).not.toContain(hexEncode(hmac.subarray(0, 6)))
+  expect(JSON.stringify(await firstReading(lines))).not.toContain(hexEncode(hmac.subarray(0, 6)))
+  expect(await fixText('--show-secrets')).toContain(frame('response', 3, token))
+})

@@ -1,0 +1,99 @@
+/** Adds to the diagnosis of a response what only its request can tell: the fix for a layout of another version. */
+import { sameBytes, type Splice } from '../../bytes/byte-arrays.ts'
+import type { Range } from '../../bytes/range.ts'
+import { API } from '../../catalog/api-keys.ts'
+import { decodeAs, decodePlain } from '../../frame/decode.ts'
+import { bareSpec, type FrameSpec, hasHeader, hasSize } from '../../frame/frame-spec.ts'
+import type { Layout } from '../../layout/layout.ts'
+import { secretsIn } from '../../layout/secrets.ts'
+import { expectedVersion, fieldAt, isReadable } from '../../rules/response/check-response.ts'
+import { fixOf } from '../cause/change-bytes.ts'
+import { withDoubts } from '../cause/doubts.ts'
+import { tryHypotheses } from '../cause/try-attempts.ts'
+import type { Diagnosis, Explanation, Fix, FixChange } from '../diagnosis.ts'
+import { Probe } from '../hypotheses/probe.ts'
+import { otherVersion } from '../hypotheses/versions.ts'
+import { Meter } from '../meter.ts'
+import { RIVAL_MARGIN } from '../weights.ts'
+import { listChangedFields } from './changed-fields.ts'
+import { type FilledField, type Obstacle, rewriteResponse } from './rewrite-response.ts'
+
+/** The values of a response, written in the version of its request. */
+export interface Rewrite {
+  readonly spec: FrameSpec
+  readonly bytes: Uint8Array
+  /** The parts of `bytes` that are a password or a token. */
+  readonly secrets: readonly Range[]
+  readonly fix: Fix
+  readonly filled: readonly FilledField[]
+}
+
+/** Why there is no rewrite to this version. */
+export type NoRewrite = Obstacle & { readonly version: number }
+
+const isOtherLayout = ({ code, side, apiKey, fix }: Explanation): boolean =>
+  side === 'response' && !fix && (code === 'other-version' || (code === 'error-35-v0' && apiKey !== API.ApiVersions))
+
+export function withRewrites(diagnosis: Diagnosis, request: Layout): Diagnosis {
+  const { layout, spec } = diagnosis
+  const isPair = request.subject.side === 'request' && request.subject.apiKey === spec.apiKey
+  if (!isPair || !diagnosis.explanations.some(isOtherLayout)) return diagnosis
+  const explanations = withoutRepeats(diagnosis).map((one) =>
+    isOtherLayout(one) ? { ...one, ...rewriteAs(one, layout, request) } : one,
+  )
+  return { ...diagnosis, explanations: withRivalRewrites(explanations) }
+}
+
+/** The request settles the API. So the same bytes under the name "Other API" are no rival, and no reason for doubt. */
+function withoutRepeats({ explanations, layout, spec }: Diagnosis): readonly Explanation[] {
+  const [best, ...others] = explanations.filter(
+    ({ code, apiKey, side }) => code !== 'other-api' || apiKey !== spec.apiKey || side !== spec.side,
+  ) as [Explanation, ...Explanation[]]
+  if (!isOtherLayout(best) || best.doubt !== 'others') return [best, ...others]
+  const probe = new Probe(layout.bytes, bareSpec(spec), layout, new Meter())
+  const alone = tryHypotheses(probe, [otherVersion]).find(({ version }) => version === best.version)
+  return withDoubts(probe, [alone ?? best, ...others])
+}
+
+/** Versions that fit about equally are one cause, unless they read the bytes as different values. */
+function withRivalRewrites(explanations: readonly Explanation[]): readonly Explanation[] {
+  const [best, ...others] = explanations
+  if (!best?.rewrite) return explanations
+  const isRival = ({ rewrite, score }: Explanation): boolean =>
+    rewrite !== undefined && best.score - score < RIVAL_MARGIN && !sameBytes(rewrite.bytes, best.rewrite!.bytes)
+  return others.some(isRival) ? [{ ...best, doubt: 'others' }, ...others] : explanations
+}
+
+function rewriteAs(
+  explanation: Explanation,
+  misread: Layout,
+  request: Layout,
+): Pick<Explanation, 'rewrite' | 'noRewrite'> {
+  const ownSpec = { ...bareSpec(explanation), headerVersion: undefined }
+  const response = decodePlain(misread.bytes, ownSpec)
+  const version = expectedVersion(response, request)
+  const isKnown = version !== undefined && request.subject.schema !== undefined && request.subject.readAs === undefined
+  if (!isKnown || version === explanation.version || !isReadable(fieldAt(response, 'body'))) return {}
+  const result = rewriteResponse(response, request, version)
+  if ('reason' in result) return { noRewrite: { ...result, version } }
+  const spec = bareSpec({ ...ownSpec, version })
+  const firstPart = hasHeader(spec) ? 'header' : 'body'
+  const bytes = result.layout.bytes.slice(hasSize(spec) ? 0 : result.layout.start(result.layout.row(firstPart)))
+  const secrets = secretsIn(decodeAs(bytes, spec))
+  const changes = markSecrets(listChangedFields(response, decodePlain(bytes, spec)), secrets, secretsIn(misread))
+  return { rewrite: { spec, bytes, secrets, fix: fixOf(misread.bytes, bytes, changes), filled: result.filled } }
+}
+
+/** A change can move a field. So all its bytes count as secret if it replaces any that are masked. */
+function markSecrets(changes: readonly Splice[], secrets: readonly Range[], masked: readonly Range[]): FixChange[] {
+  let growth = 0
+  return changes.map((change) => {
+    const [from, { length }] = [change.start + growth, change.bytes]
+    growth += length - (change.end - change.start)
+    const replacesMasked = masked.some(({ start, end }) => start < change.end && change.start < end)
+    const inside = (replacesMasked ? [{ start: from, end: from + length }] : secrets)
+      .map(({ start, end }) => ({ start: Math.max(0, start - from), end: Math.min(length, end - from) }))
+      .filter(({ start, end }) => start < end)
+    return inside.length === 0 ? change : { ...change, secrets: inside }
+  })
+}
