@@ -224,7 +224,32 @@ const CRC_CAUSES: Record<CrcCause, string> = {
   'changed-after': 'Either a byte was changed or the CRC was computed over other bytes',
 }
 
-const wordingOf = (problem: Problem): Wording => SENTENCES[problem.code](problem.expected, problem.actual, problem)
+/** For records that are something else than the attributes say. */
+function explainStream({ codec, kind }: NonNullable<Problem['stream']>): Wording {
+  const lead = `the attributes say ${codec}, but the records`
+  const compress = `Compress them with ${codec}`
+  switch (kind) {
+    case 'uncompressed':
+      return [`${lead} are not compressed`, `${compress}, or set the compression in the attributes to none`]
+    case 'zlib':
+      return [`${lead} begin with the header of zlib`, codec === 'gzip' ? 'Use the gzip format (RFC 1952)' : compress]
+    case 'lz4-block':
+      return [`${lead} are a raw LZ4 block`, codec === 'lz4' ? 'Kafka needs the LZ4 frame format' : compress]
+    case 'snappy-frames':
+      return [
+        `${lead} begin with the header of snappy's framing format`,
+        codec === 'snappy' ? "Kafka needs a raw snappy block, or the framing of Java's xerial library" : compress,
+      ]
+    default:
+      return [
+        `${lead} begin like a stream of ${kind}`,
+        `${compress}, or set the compression in the attributes to ${kind}`,
+      ]
+  }
+}
+
+const wordingOf = (problem: Problem): Wording =>
+  problem.stream ? explainStream(problem.stream) : SENTENCES[problem.code](problem.expected, problem.actual, problem)
 
 /** What stands before the sentence: `name`, or "the input" if the problem has no path and needs a subject. */
 function formatSubject({ code, path }: Problem, name: string): string {

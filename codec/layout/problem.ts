@@ -129,4 +129,12 @@ export interface Problem {
   readonly covers?: Range & { readonly sum: 'CRC-32' | 'CRC-32C' }
   /** For a compressed stream: the offset in the compressed bytes. */
   readonly offset?: number
+  /**
+   * For a stream that cannot be decompressed: the codec that the attributes name, and what the bytes are instead.
+   * @internal
+   */
+  readonly stream?: { readonly codec: string; readonly kind: StreamKind }
 }
+
+/** What can stand where a batch should have its compressed records. */
+export type StreamKind = 'gzip' | 'snappy' | 'lz4' | 'zstd' | 'uncompressed' | 'zlib' | 'snappy-frames' | 'lz4-block'

@@ -1,7 +1,7 @@
 /** Opens the compressed content of a batch or wrapper message as a separate layout over the decompressed bytes. */
 import { int32At } from '../bytes/numbers.ts'
 import { Layout } from '../layout/layout.ts'
-import type { ProblemCode, Severity } from '../layout/problem.ts'
+import { isBroken, type Problem, type ProblemCode, type Severity } from '../layout/problem.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import { Tape } from '../layout/tape.ts'
 import { formatCompressedSizes } from './compressed-sizes.ts'
@@ -9,8 +9,9 @@ import { readInnerMessages } from './decode.ts'
 import { findCompressedRecords } from './find-compressed.ts'
 import type { CompressedRecords } from './find-compressed.ts'
 import type { Codec } from './compression/codecs.ts'
-import type { Decompressed, DecompressOptions } from './decompress.ts'
+import type { Decompressed, DecompressOptions, StreamProblem } from './decompress.ts'
 import { decompress, decompressLoaded } from './decompress.ts'
+import { identifyStream } from './identify-stream.ts'
 import { laterIn } from './later-records.ts'
 import { oddEncodings } from './odd-encodings.ts'
 import { addRecordRows } from './read-records.ts'
@@ -64,14 +65,30 @@ function layOutContent(layout: Layout, holder: CompressedRecords, content: Decom
   const start = layout.start(holder.owner)
   const isPartial = layout.end(holder.owner) - start < LOG_OVERHEAD + int32At(layout.bytes, start + 8)
   const stream = isPartial && content.problem?.code === 'truncated' ? { ...content, problem: undefined } : content
+  const stopsEarly = stream.problem !== undefined && EARLY_ENDS.includes(stream.problem.code)
+  const compressed = layout.bytes.subarray(layout.start(holder.row), layout.end(holder.row))
+  const kind = stopsEarly ? identifyStream(compressed, holder.codec, holder.magic) : undefined
   const labelsOf = ({ length }: Uint8Array) =>
     [`${holder.codec}, ${formatCompressedSizes(size, length)}`, 'decompressed'] as const
-  return contentLayout(layout, holder.row, content.bytes, labelsOf, (bytes, shape, first) => {
-    const tape = readContent(bytes, shape, holder, first && !isPartial, maxRows, isPartial)
-    if (first) noteStream(tape, stream, holder.magic)
-    return tape
-  })
+  // Raw snappy has no signature, so its decoder gets a few meaningless bytes out of another format.
+  return contentLayout(
+    layout,
+    holder.row,
+    kind ? new Uint8Array(0) : content.bytes,
+    labelsOf,
+    (bytes, shape, first) => {
+      const tape = readContent(bytes, shape, holder, first && !isPartial, maxRows, isPartial)
+      if (!first) return tape
+      // Records that are missing or garbled only follow from such a stream.
+      if (stopsEarly) tape.problems.push(...tape.problems.splice(0).filter(({ severity }) => !isBroken(severity)))
+      noteStream(tape, stream, holder.magic, kind && { codec: holder.codec, kind })
+      return tape
+    },
+  )
 }
+
+/** The problems of a stream after which its content is not whole. */
+const EARLY_ENDS: readonly StreamProblem['code'][] = ['corrupt', 'truncated', 'over-limit']
 
 /** Records that are not compressed, but were not laid out before. */
 function openLater(layout: Layout, row: number): Layout {
@@ -141,6 +158,7 @@ export function noteStream(
   tape: Tape,
   { problem, headerChecksum, deviations = [] }: Decompressed,
   magic: number,
+  stream?: Problem['stream'],
 ): void {
   const end = tape.bytes.length
   const note = (
@@ -150,7 +168,8 @@ export function noteStream(
     actual: string | number,
     offset?: number,
   ): void => {
-    tape.note({ code, severity, start: end, end, row: 0, expected, actual, ...(offset !== undefined && { offset }) })
+    const details = { ...(offset !== undefined && { offset }), ...(stream && severity === 'error' && { stream }) }
+    tape.note({ code, severity, start: end, end, row: 0, expected, actual, ...details })
   }
   if (problem) note(`stream-${problem.code}`, 'error', problem.expected, problem.actual, problem.offset)
   for (const { offset, expected, actual } of deviations) note('stream-nonstandard', 'info', expected, actual, offset)
