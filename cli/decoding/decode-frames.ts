@@ -5,6 +5,7 @@ import {
   decodeAs,
   diagnoseFound,
   FactReader,
+  findLateRecords,
   FrameList,
   isBroken,
   judgeDiagnosis,
@@ -13,6 +14,7 @@ import {
   openValues,
   readAs,
   RecordReader,
+  withLateRecords,
   withRecords,
   withRewrites,
   worstOf,
@@ -133,8 +135,11 @@ export async function* decodeFrames(
       topicNames: reader.topics.names,
       printed: found.printed,
     })
-    const diagnosis = { ...diagnosed, layout, ...(layout.tape !== whole.tape && { problems: layout.problems }) }
-    const spaces = await openAllCompressed(diagnosis.layout, { limit, onLimit })
+    const spaces = await openAllCompressed(layout, { limit, onLimit })
+    const diagnosis = withLateRecords(
+      { ...diagnosed, layout, ...(layout.tape !== whole.tape && { problems: layout.problems }) },
+      spaces.length > 1 ? findLateRecords(layout, spaces.slice(1)) : [],
+    )
     const severity = worstOf([diagnosis, ...spaces.slice(1).flatMap(({ problems }) => problems)])
     const verdict = judgeDiagnosis(diagnosis, spaces.slice(1), found.spec)
     if (diagnosis.spec.side === 'request') requests.add(index, found.bytes, diagnosis.spec)

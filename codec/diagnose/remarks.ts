@@ -1,13 +1,15 @@
 /** Remarks on bytes that decode cleanly: allowed, but not always expected. */
 import { ERROR } from '../catalog/api-keys.ts'
 import { hexDigits } from '../bytes/hex.ts'
+import { formatCount, formatExactDuration } from '../bytes/quantities.ts'
 import type { Layout } from '../layout/layout.ts'
-import type { Severity } from '../layout/problem.ts'
+import { isBroken, type Severity, worstOf } from '../layout/problem.ts'
 import { findExceededLimits } from '../rules/frame-rules.ts'
+import { findLateRecords, type LateRecords } from '../rules/late-records.ts'
 import { isInEmptyBatch } from '../rules/verdict.ts'
 import { checkFields } from '../rules/violations.ts'
-import type { FieldLocation } from './diagnosis.ts'
-import { severeProblems } from './severe-problems.ts'
+import type { Diagnosis, FieldLocation } from './diagnosis.ts'
+import { decodesCleanly, severeProblems } from './severe-problems.ts'
 import { isText } from './score/value-scores.ts'
 
 export type RemarkCode =
@@ -26,12 +28,19 @@ export type RemarkCode =
   | 'many-tags' // the same for tagged fields
   | 'old-for-zstd' // a batch compressed with zstd in a version that has none
   | 'software-name' // a name or version of the client's software that brokers refuse
+  | 'late-records' // a batch with a record that is later than its maxTimestamp
+  | 'no-max-timestamp' // the same where maxTimestamp is -1
 
 export interface Remark extends FieldLocation {
   readonly code: RemarkCode
   readonly severity: Severity
   /** The value that the field should have. */
   readonly expected?: number
+  /**
+   * For late records: by how many milliseconds, and in how many batches of the frame.
+   * @internal
+   */
+  readonly late?: { readonly by: number; readonly batches: number }
 }
 
 /** Up to this row, every row is checked. */
@@ -48,7 +57,7 @@ export const withoutViolations = (remarks: readonly Remark[], violations: readon
   remarks.filter(({ code }) => !violations.some((violation) => violation.code === code))
 
 /** In order of offset, the first of each kind. `expectedId` is the correlation id of a response's request. */
-export function remarksOn(layout: Layout, expectedId?: number, checksNames = true, hasStandIns = false): Remark[] {
+export function remarksOn(layout: Layout, expectedId?: number, checksValues = true, hasStandIns = false): Remark[] {
   const found = new Map<RemarkCode, Remark>()
   const add = (code: RemarkCode, severity: Severity, row: number, expected?: number): void => {
     if (found.has(code)) return
@@ -81,7 +90,7 @@ export function remarksOn(layout: Layout, expectedId?: number, checksNames = tru
       words === 'sasl.verifier' ||
       (role !== 'field' && (region === 'batch' || region === 'record'))
     if (secret === true && !isPrecaution && layout.end(row) > layout.start(row)) add('secret', 'warning', row)
-    if (checksNames && secret !== true && endsInControlBytes(layout, row)) add('control-bytes', 'warning', row)
+    if (checksValues && secret !== true && endsInControlBytes(layout, row)) add('control-bytes', 'warning', row)
     if (role !== 'field') continue
     if (schema?.name === 'FetchResponse' && name === 'Records' && layout.value(row) === null)
       add('null-records', 'warning', row)
@@ -100,7 +109,39 @@ export function remarksOn(layout: Layout, expectedId?: number, checksNames = tru
     if (code === 'partial-batch' && severity === 'info' && severeProblems(layout).length === 0 && /\[0\]$/.test(path))
       add('nothing-whole', 'warning', Math.max(0, layout.row(path)))
   }
-  return [...found.values()].sort((a, b) => a.offset - b.offset)
+  const late = checksValues && decodesCleanly(layout) ? findLateRecords(layout) : []
+  return [...found.values(), ...remarkOnTimes(late)].sort(byOffset)
+}
+
+const byOffset = (a: Remark, b: Remark): number => a.offset - b.offset
+
+/** One remark for all batches. Some clients always write -1, which Kafka's brokers replace, so that is only noted. */
+function remarkOnTimes(all: readonly LateRecords[]): Remark[] {
+  const first = all.find(({ isUnset }) => !isUnset) ?? all[0]
+  if (!first) return []
+  const { start, end, path, isUnset, latest, lateBy } = first
+  const remark: Remark = {
+    code: isUnset ? 'no-max-timestamp' : 'late-records',
+    severity: isUnset ? 'info' : 'warning',
+    offset: start,
+    end,
+    path,
+    // Beyond this, a number is rounded.
+    ...(Number.isSafeInteger(latest) && { expected: latest }),
+    late: { by: lateBy, batches: all.filter((one) => one.isUnset === isUnset).length },
+  }
+  return [remark]
+}
+
+/** For a caller that has opened the compressed batches, which `diagnose` does not. `all` are those of the whole frame. */
+export function withLateRecords(diagnosis: Diagnosis, all: readonly LateRecords[]): Diagnosis {
+  if (all.length === 0 || isBroken(diagnosis.severity)) return diagnosis
+  const ofTimes = remarkOnTimes(all)
+  return {
+    ...diagnosis,
+    remarks: [...diagnosis.remarks.filter(({ late }) => !late), ...ofTimes].sort(byOffset),
+    severity: worstOf([diagnosis, ...ofTimes.filter(({ severity }) => severity !== 'info')]),
+  }
 }
 
 /** Whether a string of a header or body is text with control bytes after it. Tabs and line breaks are ordinary in messages. */
@@ -140,8 +181,17 @@ const SENTENCES: Record<RemarkCode, string> = {
   'old-for-zstd': 'brokers reject this with UNSUPPORTED_COMPRESSION_TYPE: zstd requires Produce v7 or later (KIP-110)',
   'software-name':
     'brokers reject this request with INVALID_REQUEST: the software name and version may contain only letters, digits, dots and hyphens, and must begin and end with a letter or digit',
+  'late-records':
+    "a record is $ later than the batch's maxTimestamp. Check that each timestampDelta is in milliseconds since baseTimestamp. If they are, correct maxTimestamp",
+  'no-max-timestamp':
+    "maxTimestamp is not set (-1), although the records have timestamps. Apache Kafka's brokers set it when they append a produced batch, but other implementations may rely on it",
 }
 
 /** One sentence or two with the offset and the path. */
-export const formatRemark = ({ code, offset, path, expected }: Remark): string =>
-  `At 0x${hexDigits(offset)}, ${path === '' ? '' : `${path}: `}${SENTENCES[code]}${expected === undefined ? '' : `. It should be ${expected}`}.`
+export function formatRemark({ code, offset, path, expected, late }: Remark): string {
+  const sentence = SENTENCES[code].replace('$', late ? formatExactDuration(BigInt(late.by))! : '')
+  const value =
+    expected === undefined ? '' : late ? ` The latest record has ${expected}.` : ` It should be ${expected}.`
+  const places = late && late.batches > 1 ? ` This occurs in ${formatCount(late.batches, 'batch', 'batches')}.` : ''
+  return `At 0x${hexDigits(offset)}, ${path === '' ? '' : `${path}: `}${sentence}.${value}${places}`
+}

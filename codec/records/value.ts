@@ -68,5 +68,7 @@ export const CRC_START = 21
 
 /** The bit of the attributes that gives all records the timestamp of the broker. */
 export const LOG_APPEND_TIME = 0x08
+/** The bit with which compaction says that baseTimestamp is the time at which tombstones may go (KIP-534). */
+export const DELETE_HORIZON = 0x40
 /** The value for an unknown timestamp; Kafka uses it for messages of magic 0. */
 export const NO_TIMESTAMP = -1n

@@ -2,9 +2,9 @@
  * Limits that depend on a setting, at its default: `LogValidator`, `UnifiedLog`, `GroupCoordinatorService`,
  * `OffsetMetadataManager`, `TransactionStateManager`. A request over one gets a warning, and stays valid.
  */
-import type { Layout } from '../layout/layout.ts'
 import { LOG_APPEND_TIME, LOG_OVERHEAD } from '../records/value.ts'
-import { Field } from './field.ts'
+import type { Field } from './field.ts'
+import { latestTimestamp } from './late-records.ts'
 import { BATCH, inBatch } from './produce-rules.ts'
 import { inApis, isNull, type BrokerRule } from './rule.ts'
 
@@ -17,21 +17,6 @@ const hasAppendTime = (batch: Field): boolean => (batch.get('attributes').number
 /** With LogAppendTime, every record has the batch's maxTimestamp. */
 const firstTimestamp = (batch: Field): number =>
   batch.get(hasAppendTime(batch) ? 'maxTimestamp' : 'baseTimestamp').number
-
-/**
- * A broker checks each record, and ignores the maxTimestamp that the producer wrote. So that counts only while the records
- * cannot be seen.
- */
-function latestTimestamp(batch: Field, decompressed: readonly Layout[]): number {
-  const { layout, row } = batch
-  const content = decompressed.find(
-    ({ origin }) => origin?.layout === layout && origin.row >= row && origin.row < layout.subtreeEnd(row),
-  )
-  const records = (content ? new Field(content, 0) : batch).elements
-  if (records.length === 0) return batch.get('maxTimestamp').number
-  const delta = records.reduce((max, record) => Math.max(max, record.get('timestampDelta').number), -Infinity)
-  return batch.get('baseTimestamp').number + delta
-}
 
 const FUTURE_TIMESTAMP = {
   code: 'timestamp-unit',
@@ -53,7 +38,8 @@ export const LIMIT_RULES: readonly BrokerRule[] = [
     isBroken: (batch, _, decompressed) =>
       !hasAppendTime(batch) &&
       firstTimestamp(batch) < MIN_MICROSECONDS &&
-      latestTimestamp(batch, decompressed) >= MIN_MICROSECONDS,
+      // A broker checks each record, and ignores the producer's maxTimestamp. It counts only while the records cannot be seen.
+      (latestTimestamp(batch, decompressed) ?? batch.get('maxTimestamp').number) >= MIN_MICROSECONDS,
     sentence: 'A record of this batch has a timestamp that is too large to be in milliseconds.',
   },
   {

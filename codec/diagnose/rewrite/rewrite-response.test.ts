@@ -56,9 +56,7 @@ function listValues(layout: Layout, keep: (row: number) => boolean = () => true)
     const isScalar = role === 'element' ? layout.isLeaf(row) : field && !/array|struct/.test(field.type.kind)
     if (!isScalar || !keep(row)) continue
     const content = layout.content(row)
-    values.push(
-      `${role === 'element' ? '' : name}=${content ? hexEncode(content) : String(layout.value(row) as string)}`,
-    )
+    values.push(`${role === 'element' ? '' : name}=${content ? hexEncode(content) : (layout.value(row) as string)}`)
   }
   return values.sort()
 }
