@@ -1,8 +1,6 @@
 /** How plausible the header of a batch is, by itself and beside its records. */
-import { hexEncode } from '../../bytes/hex.ts'
-import { writtenAt } from '../../bytes/written-length.ts'
-import { type Codec, codecWithId } from '../../records/compression/codecs.ts'
-import { MIN_RECORD_BYTES } from '../../records/read-records.ts'
+import { codecWithId } from '../../records/compression/codecs.ts'
+import { beginsRecord, beginsStream } from '../../records/identify-stream.ts'
 import type { BatchFieldName } from '../../records/shapes.ts'
 import { LOG_APPEND_TIME, NO_TIMESTAMP } from '../../records/value.ts'
 import { BATCH_PENALTIES } from '../weights.ts'
@@ -72,26 +70,8 @@ function penaltyOfTimes(header: HeaderValues, records?: RecordsSummary): number 
 const hasSequenceWithoutProducer = ({ producerId, producerEpoch = 0n, baseSequence = 0n }: HeaderValues): boolean =>
   producerId === -1n && (producerEpoch > 0n || baseSequence > 0n)
 
-/** The first bytes of each codec's stream. For snappy, that is the framing of the Java client. */
-const SIGNATURES: Record<Codec, string> = { gzip: '1f8b', snappy: '82534e41', lz4: '04224d18', zstd: '28b52ffd' }
-
 /** Whether the bytes begin as the records of a batch with this codec do. */
 export function beginsRecords(bytes: Uint8Array, codecId: number): boolean {
   const codec = codecWithId(codecId)
-  if (!codec) return codecId === 0 && beginsRecord(bytes, 0)
-  return hexEncode(bytes.subarray(0, 4)).startsWith(SIGNATURES[codec]) || (codec === 'snappy' && beginsRawSnappy(bytes))
-}
-
-/** A length, and the attributes, which are always 0. */
-function beginsRecord(bytes: Uint8Array, at: number): boolean {
-  const length = writtenAt(bytes, at, 'varint')
-  return length !== undefined && length.value >= MIN_RECORD_BYTES - 1 && bytes[length.end] === 0
-}
-
-/** The decompressed size, then a literal. From 60 on, the upper six bits of its tag say how many bytes its length has. */
-function beginsRawSnappy(bytes: Uint8Array): boolean {
-  const size = writtenAt(bytes, 0, 'uvarint')
-  if (!size || size.value < MIN_RECORD_BYTES) return false
-  const tag = bytes[size.end] ?? 1
-  return (tag & 3) === 0 && beginsRecord(bytes, size.end + 1 + Math.max(0, (tag >> 2) - 59))
+  return codec ? beginsStream(bytes, codec) : codecId === 0 && beginsRecord(bytes, 0)
 }
