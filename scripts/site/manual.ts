@@ -88,15 +88,24 @@ function renderManualPage(file: string) {
   }
 }
 
+const listScreenshots = (): string[] => listFolder('docs').filter((file) => file.endsWith('.png'))
+
 export const manualPages = (): Plugin => ({
   name: 'wirescope:manual',
   load: {
     filter: { id: /\.md\?manual$/ },
     handler: (id) => `export default ${JSON.stringify(renderManualPage(id.slice(0, -QUERY.length)))}`,
   },
+  configureServer({ middlewares }) {
+    middlewares.use(({ url }, response, next) => {
+      const name = listScreenshots().find((file) => url === `/manual/${file}`)
+      if (name === undefined) next()
+      else response.setHeader('Content-Type', 'image/png').end(readFileSync(join('docs', name)))
+    })
+  },
   // Outside assets/, so that they add nothing to the offline copy and the package.
   generateBundle() {
-    for (const name of listFolder('docs').filter((file) => file.endsWith('.png')))
+    for (const name of listScreenshots())
       this.emitFile({ type: 'asset', fileName: `manual/${name}`, source: readFileSync(join('docs', name)) })
   },
 })

@@ -35,7 +35,8 @@ export function useAnchor(visit: Visit): readonly [LessonAnchor | null, (anchor:
   const pendingScroll = useRef<LessonAnchor | null>(null)
   // Scroll only after the anchor's exchange has been rendered open.
   useEffect(() => {
-    if (pendingScroll.current) scrollToAnchor(pendingScroll.current.id)
+    if (!anchor || anchor !== pendingScroll.current) return
+    scrollToAnchor(anchor.id)
     pendingScroll.current = null
   }, [anchor])
   useEffect(() => {

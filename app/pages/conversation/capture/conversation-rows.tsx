@@ -46,7 +46,12 @@ export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen, 
       : { from: Math.max(0, Math.floor(first) - OVERSCAN_ROWS), to: Math.ceil(first + visible) + OVERSCAN_ROWS, isEnd }
     conversation.watchRows(requested.current.from, requested.current.to, isEnd)
   }
-  useEffect(() => () => conversation.watchRows(0, 0), [conversation])
+  useEffect(() => {
+    // When the effect runs again, `onView` still takes these rows for loaded, and would not ask for them.
+    const { from: start, to: end, isEnd } = requested.current
+    if (end > start) conversation.watchRows(start, end, isEnd)
+    return () => conversation.watchRows(0, 0)
+  }, [conversation])
   const isDrawn = rows.some((row) => row.kind === 'exchange' && row.frame === selected)
   return (
     <VirtualList
