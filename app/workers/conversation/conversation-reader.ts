@@ -158,8 +158,8 @@ export class ConversationReader {
     this.#loader?.stop()
   }
 
-  pause(isPaused: boolean): void {
-    this.#live?.pause(isPaused)
+  async pause(isPaused: boolean): Promise<void> {
+    await this.#live?.pause(isPaused)
   }
 
   /** Forgets all frames, here and in the tap. */

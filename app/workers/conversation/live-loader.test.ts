@@ -7,7 +7,7 @@ import { someOf } from '../../../codec/testdata/runs.ts'
 import { chunksOf } from '../../../codec/testdata/traffic/found-frames.ts'
 import { ConversationReader } from './conversation-reader.ts'
 import { NewestBytes } from './live-loader.ts'
-import { type ConversationReply, type ConversationRow, type ConversationState, type TapInfo } from './types.ts'
+import type { ConversationReply, ConversationRow, ConversationState, OverviewData, TapInfo } from './types.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -76,10 +76,21 @@ class FakeTap {
 class Page {
   state: ConversationState | undefined
   rows: readonly ConversationRow[] = []
+  overview: OverviewData | undefined
   readonly reader = new ConversationReader((reply: ConversationReply) => {
     if ('state' in reply) this.state = reply.state
+    if ('overview' in reply) this.overview = reply.overview
     if ('rows' in reply) this.rows = reply.rows
   })
+
+  /** All that the page shows of the traffic, with an overview that is computed now. */
+  async moment() {
+    this.reader.watchOverview(true)
+    this.overview = undefined
+    await expect.poll(() => this.overview).toBeDefined()
+    const { exchanges, connections, duration, counts, coverage } = this.state!
+    return structuredClone({ exchanges, connections, duration, counts, coverage, overview: this.overview })
+  }
 
   /** What the list has for a filter: as it is reported, without the bytes that are read for it. */
   async listed(filter: string): Promise<readonly string[]> {
@@ -185,13 +196,71 @@ it('lets the list stay as it is while it is paused, and counts what waits', asyn
   const page = await connected(tap)
   tap.frames(frames.slice(0, 20))
   await expect.poll(() => page.state!.exchanges).toBe(10)
-  page.reader.pause(true)
+  await page.reader.pause(true)
   tap.frames(frames.slice(20))
   await expect.poll(() => page.state!.tap!.waiting).toBeGreaterThan(0)
   const { waiting } = page.state!.tap!
   expect(page.state).toMatchObject({ exchanges: 10, tap: { isPaused: true } })
-  page.reader.pause(false)
+  await page.reader.pause(false)
   expect(page.state).toMatchObject({ exchanges: 10 + waiting, tap: { isPaused: false, waiting: 0 } })
+})
+
+it('stops the counts, the overview and its time axis with the list, and resumes them', async () => {
+  const frames = await framesOf('kcat-group-sll.pcap')
+  const total = frames.filter(({ isResponse }) => !isResponse).length
+  const tap = new FakeTap()
+  const page = await connected(tap)
+  tap.frames(frames.slice(0, 20))
+  await expect.poll(() => page.state!.exchanges).toBe(10)
+  await page.reader.pause(true)
+  const paused = await page.moment()
+  tap.frames(frames.slice(20))
+  await expect.poll(() => page.state!.tap!.waiting).toBe(total - 10)
+  expect(await page.moment()).toEqual(paused)
+
+  await page.reader.pause(false)
+  const resumed = await page.moment()
+  expect(resumed.counts.records).toBeGreaterThan(paused.counts.records)
+  const otherTap = new FakeTap()
+  const neverPaused = await connected(otherTap)
+  otherTap.frames(frames)
+  await expect.poll(() => neverPaused.state!.exchanges).toBe(total)
+  expect(resumed).toEqual(await neverPaused.moment())
+})
+
+it('clears the frames that wait too, and stays paused', async () => {
+  const frames = await framesOf('kcat-group-sll.pcap')
+  const tap = new FakeTap()
+  const page = await connected(tap)
+  await page.reader.pause(true)
+  tap.frames(frames.slice(0, 20))
+  await expect.poll(() => page.state!.tap!.waiting).toBe(10)
+  await page.reader.clear()
+  expect(page.state).toMatchObject({ exchanges: 0, tap: { isPaused: true, waiting: 0 } })
+  tap.frames(frames.slice(0, 4), 1)
+  await expect.poll(() => page.state!.tap!.waiting).toBe(2)
+  await page.reader.pause(false)
+  expect(page.state!.exchanges).toBe(2)
+})
+
+it('ends a pause when the frames that wait fill the buffer, and loses none uncounted', async () => {
+  const frames = await framesOf('java-client.pcap')
+  const run = async (isPaused: boolean) => {
+    const tap = new FakeTap({ keep: 1 << 18 })
+    const page = await connected(tap)
+    tap.frames(frames.slice(0, 20))
+    await expect.poll(() => page.state!.exchanges).toBeGreaterThan(0)
+    await page.reader.pause(isPaused)
+    for (let round = 1; tap.sent.reduce((sum, { length }) => sum + length, 0) < 1 << 19; round++)
+      tap.frames(frames, round)
+    await expect.poll(() => page.state!.tap).toMatchObject({ status: 'open', isPaused: false })
+    tap.end()
+    await expect.poll(() => page.state!.tap!.status).toBe('ended')
+    return { dropped: page.state!.tap!.dropped, counts: page.state!.counts, rows: await page.listed('') }
+  }
+  const paused = await run(true)
+  expect(paused.dropped).toBeGreaterThan(20)
+  expect(paused).toEqual(await run(false))
 })
 
 it('shows and filters what waited when the tap ends during a pause', async () => {
@@ -200,7 +269,7 @@ it('shows and filters what waited when the tap ends during a pause', async () =>
   const page = await connected(tap, '-slow')
   tap.frames(frames.slice(0, 20))
   await expect.poll(() => page.state!.exchanges).toBe(10)
-  page.reader.pause(true)
+  await page.reader.pause(true)
   tap.frames(frames.slice(20))
   tap.end()
   await expect.poll(() => page.state!.tap!.status).toBe('ended')

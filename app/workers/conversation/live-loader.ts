@@ -1,6 +1,7 @@
 /** Loads the frames of a running `wirescope tap` into a conversation. It retains the newest and drops older ones. */
-import { addTapEnd, isFirst, loadCodecs, type StoredInput } from '../../../codec/index.ts'
+import { addTapEnd, loadCodecs, type StoredInput } from '../../../codec/index.ts'
 import { NO_CODECS, type Loader, type LoaderContext, type LoaderState } from './loader.ts'
+import { STREAM_NAME, TapBacklog } from './tap-backlog.ts'
 import { readInTimeSlices } from './time-slices.ts'
 import type { TapInfo, TapState } from './types.ts'
 
@@ -88,8 +89,9 @@ export class LiveLoader implements Loader {
   #info = NO_INFO
   #status: TapState['status'] = 'connecting'
   #isPaused = false
-  #waiting = 0
-  /** The number of new frames in each recent update. `#counted` is the length of the list at the last one. */
+  /** Of the newest stream. */
+  #backlog: TapBacklog | undefined
+  /** The number of new frames in each recent update. `#counted` is how many the stream had at the last one. */
   #recentCounts: number[] = []
   #counted = 0
   /** Whether there are remarks or closes that the page does not have yet. */
@@ -113,7 +115,7 @@ export class LiveLoader implements Loader {
         ...this.#info,
         status: this.#status,
         isPaused: this.#isPaused,
-        waiting: this.#waiting,
+        waiting: this.#isPaused ? (this.#backlog?.waiting ?? 0) : 0,
         perSecond: Math.round((sum * 1000) / (UPDATE_INTERVAL_MS * Math.max(1, this.#recentCounts.length))),
       },
     }
@@ -128,6 +130,8 @@ export class LiveLoader implements Loader {
     const [response] = await Promise.all([
       this.#request('frames'),
       loadCodecs().catch(() => this.#parts.remark(NO_CODECS)),
+      // The frames of two streams must not alternate in the list.
+      this.#backlog?.release(),
     ])
     if (this.#tap !== tap) return
     const info = response?.headers.get('X-Wirescope-Tap')
@@ -146,7 +150,7 @@ export class LiveLoader implements Loader {
     // A newer connection has replaced this one.
     if (this.#tap !== tap) return
     this.#recentCounts = []
-    // No more frames will come, so unpause: the waiting ones are shown, and the filter sees them before it ends.
+    // The waiting frames were released at the end of the stream.
     this.#isPaused = false
     this.#setStatus('ended')
   }
@@ -155,15 +159,17 @@ export class LiveLoader implements Loader {
     this.#stop.abort()
   }
 
-  pause(isPaused: boolean): void {
+  /** Resolves when the page has the state, which after a pause includes the frames that waited. */
+  async pause(isPaused: boolean): Promise<void> {
     this.#isPaused = isPaused
+    if (!isPaused) await this.#backlog?.release()
     this.#update(true)
   }
 
   async clear(): Promise<void> {
     await this.#request('clear', 'POST')
+    await this.#backlog?.release()
     this.#forgetAll()
-    this.#waiting = 0
     this.#info = { ...this.#info, dropped: 0 }
     this.#update(true)
   }
@@ -197,26 +203,22 @@ export class LiveLoader implements Loader {
     const start = bytes.size
     const first = await stream.next()
     if (first.done === true) return
-    bytes.push(first.value)
-    const follow = async function* (this: LiveLoader): AsyncGenerator<Uint8Array> {
+    async function* wholeStream(): AsyncGenerator<Uint8Array> {
       yield first.value
-      for await (const chunk of stream) {
-        bytes.push(chunk)
-        yield chunk
-        const { keep } = this.#info
-        if (bytes.size - this.#oldest > keep) this.#drop(bytes.size - keep * (1 - EVICTED_SHARE))
-      }
+      yield* stream
     }
+    const backlog = (this.#backlog = new TapBacklog(bytes))
+    this.#counted = 0
     const input: StoredInput = {
-      name: 'live.pcapng',
+      name: STREAM_NAME,
       get size() {
         return bytes.size - start
       },
       read: (from, to) => Promise.resolve(bytes.read(start + from, start + to)),
-      chunks: () => follow.call(this),
+      chunks: () => backlog.chunks(),
     }
     this.#streams.push({ firstFrame: list.length, start })
-    await stored.add(input, {
+    const reading = stored.add(input, {
       onRemark: (text) => {
         remark(text)
         this.#hasUnreported = true
@@ -225,13 +227,24 @@ export class LiveLoader implements Loader {
         analysis.addClose(connection)
         this.#hasUnreported = true
       },
-      sink: (index, frame, gaps) => {
-        analysis.search(index, frame, gaps)
-        if (this.#isPaused && isFirst(list, index)) this.#waiting++
-      },
+      sink: (index, frame, gaps) => analysis.search(index, frame, gaps),
     })
+    await Promise.all([reading, backlog.receive(wholeStream(), () => this.#acceptChunk(backlog))])
     // A tap that is killed in busy traffic has said nothing about its time.
     if (list.length > list.first && (list.tapEnds.at(-1) ?? -1) < list.endTime) addTapEnd(list, list.endTime)
+  }
+
+  /** Reads a new chunk unless the page is paused, and keeps the bytes within the limit. */
+  async #acceptChunk(backlog: TapBacklog): Promise<void> {
+    const { list } = this.#parts.stored
+    const { keep } = this.#info
+    const isFull = (): boolean => this.#bytes.size - this.#oldest > keep
+    const offset = this.#bytes.size - keep * (1 - EVICTED_SHARE)
+    // Frames cannot be dropped unread, and nothing would be left of the paused list.
+    const dropsAllListed = isFull() && (list.first === list.length || this.#offsetOf(list.length - 1) < offset)
+    if (dropsAllListed) this.#isPaused = false
+    if (!this.#isPaused) await backlog.release()
+    if (isFull()) this.#drop(offset)
   }
 
   /** Drops the bytes before `offset`, and the frames that begin in them. */
@@ -250,6 +263,7 @@ export class LiveLoader implements Loader {
     analysis.dropBefore(frame)
     stored.list.dropBefore(frame)
     shown.dropBefore(frame)
+    this.#backlog?.arrived.dropBefore(frame - this.#streams.at(-1)!.firstFrame)
   }
 
   #offsetOf(frame: number): number {
@@ -259,19 +273,16 @@ export class LiveLoader implements Loader {
 
   /** Reports changes to the page. With `atOnce`, it reports even if nothing has changed. */
   #update(atOnce = false): void {
-    const { analysis, shown, stored, progress } = this.#parts
-    const { length } = stored.list
+    const { analysis, shown, progress } = this.#parts
+    const length = this.#backlog?.arrived.length ?? 0
     const wasQuiet = this.#recentCounts.every((count) => count === 0)
     if (this.#status === 'open')
       this.#recentCounts = [...this.#recentCounts, length - this.#counted].slice(-RATE_WINDOW)
     this.#counted = length
     const completed = analysis.drainCompleted()
     shown.recheck(completed)
-    if (!this.#isPaused) {
-      this.#waiting = 0
-      shown.grow()
-      shown.all.addCloses(Infinity)
-    }
+    shown.grow()
+    shown.all.addCloses(Infinity)
     const isQuiet = wasQuiet && this.#recentCounts.every((count) => count === 0) && completed.length === 0
     if (atOnce || this.#hasUnreported || !isQuiet) progress(true)
     this.#hasUnreported = false
