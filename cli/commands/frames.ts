@@ -44,7 +44,7 @@ ${FILTER_HELP}
 
 Examples:
   wirescope frames trace.pcap --filter 'Fetch error >100ms topic:orders'
-  sudo tcpdump -U -w - port 9092 | wirescope frames -
+  sudo tcpdump -i any -U -w - port 9092 | wirescope frames -
   wirescope frames trace.pcap --filter error --format pcapng > errors.pcapng
   wirescope frames trace.pcap --filter group=shop --format mermaid
 

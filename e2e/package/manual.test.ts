@@ -6,7 +6,7 @@ import { dirname, join, resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { copyTree, listFolder } from '../../cli/process/folders.mjs'
 import { runWith } from '../../cli/testing/fake-io.ts'
-import { listInputForms } from '../../codec/index.ts'
+import { listApis, listInputForms } from '../../codec/index.ts'
 import packageJson from '../../package.json' with { type: 'json' }
 import { HAS_SH } from '../../codec/testdata/shell.ts'
 
@@ -83,6 +83,19 @@ it.each<[string, RegExp, (text: string, page: string) => boolean]>([
   const references = findInPages(pattern)
   expect(references).not.toEqual([])
   expect(references.filter(({ text, page }) => !exists(text, page))).toEqual([])
+})
+
+it.each(['README.md', 'docs/compatibility.md'])('%s has the number of APIs of the catalog', (page) => {
+  expect(findAll(read(page), /(?:Kafka's|cover) (\d+) APIs/g)).toEqual([String(listApis().length)])
+})
+
+// By default tcpdump listens on the first network card, and misses a broker on the same machine.
+it('names an interface wherever tcpdump captures, also in the help', async () => {
+  const capture = /(tcpdump [^|`\n]*-w [^|`\n]*)/g
+  const inHelp = findAll((await runWith(['frames', '--help'])).out, capture)
+  expect(inHelp).not.toEqual([])
+  const commands = [...inHelp, ...findInPages(capture).map(({ text }) => text)]
+  expect(commands.filter((command) => !command.includes(' -i '))).toEqual([])
 })
 
 it('documents every command, every input form and this version', async () => {

@@ -191,7 +191,7 @@ describe('importing a newer Kafka', () => {
     const { status, stdout } = run()
     expect(status).toBe(0)
     expect(stdout).toContain('WeighRequest is new')
-    expect(stdout).toContain('Weigh: new API 200')
+    expect(stdout).toMatch(/Weigh: new API 200.* summary in words\.json/)
     expect(ours('messages/WeighResponse.json').fields).toEqual([{ name: 'Weight', type: 'int32', versions: '0+' }])
     const apis = JSON.parse(readFileSync(join(catalog, 'apis.json'), 'utf8')) as Record<string, unknown>[]
     expect(apis.at(-1)).toMatchObject({ name: 'Weigh', requestHeaders: { '1': '0', '2': '1' } })

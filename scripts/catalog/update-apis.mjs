@@ -19,7 +19,7 @@ export function updateApis(apis, merged, newer) {
     if (schema.type !== 'request' || known.has(schema.apiKey) || parseRange(schema.validVersions) === null) continue
     updated.push(newApi(schema, newer.get(schema.name.replace(/Request$/, 'Response'))))
     lines.push(
-      `${updated.at(-1).name}: new API ${schema.apiKey}; check its group and header versions in apis.json, and write its summary`,
+      `${updated.at(-1).name}: new API ${schema.apiKey}; check its group and header versions in apis.json, and write its summary in words.json`,
     )
   }
   return { apis: updated.sort((a, b) => a.apiKey - b.apiKey), lines }

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest'
 import { listFolder } from '../../../cli/process/folders.mjs'
-import { decodeFrame, exampleFrame, getApi, type Side } from '../../../codec/index.ts'
+import { decodeFrame, exampleFrame, getApi, listApis, type Side } from '../../../codec/index.ts'
 import { CONCEPTS } from './concepts.ts'
 import { describeVersion } from '../../text/version-marks.ts'
 import { KIPS } from './kips.ts'
@@ -37,7 +37,7 @@ describe('the search', () => {
 
   it('lists every API where nothing is typed', () => {
     expect(new Set(find('').map(({ kind }) => kind))).toEqual(new Set(['api']))
-    expect(searchAll('', null)).toHaveLength(95)
+    expect(searchAll('', null)).toHaveLength(listApis().length)
   })
 
   it.each([
