@@ -1,11 +1,14 @@
 import { expect, test } from '@playwright/test'
 import { grid, openApi, row, type, valuesMenu } from '../support/editor.ts'
+import { doMainTasks } from '../support/main-tasks.ts'
 
 declare global {
   interface Window {
     violations: string[]
   }
 }
+
+test('the build without variables edits, decodes and lists exchanges', ({ page }) => doMainTasks(page))
 
 test('a strict policy holds on every kind of page, and nothing breaks it', async ({ page }) => {
   await page.addInitScript(() => {
