@@ -10,6 +10,8 @@ const TRIALS_PER_UNKNOWN_KIND = 300
 const LOOP_LENGTHS = [1, 3, 30, 500]
 /** For each kind of loop and each length. */
 const LOOP_TRIALS = 200
+const VERSION_TRIALS = 500
+const NESTED_TRIALS = 200
 const TIMED_TRIALS = 100
 const SEED = 20270101
 
@@ -17,8 +19,10 @@ const importTestData = async (name) =>
   (await runnerImport(fileURLToPath(new URL(`../../codec/testdata/${name}.ts`, import.meta.url)))).module
 const { exampleFrames, recordedFrames, generateTrials, isIdentified, isRestored, isSure } =
   await importTestData('diagnosis-trials')
-const { generateSlips, judgeFirstFix, MAX_WRONG_FIXES, SLIPS } = await importTestData('slip-trials')
+const { countOneTooHigh, generateSlips, judgeFirstFix, MAX_WRONG_FIXES, SLIPS } = await importTestData('slip-trials')
 const { generateLoopTrials, judgeLoopCause, LOOP_GOALS, MAX_LOOP_SURE_AND_WRONG } = await importTestData('loop-trials')
+const { generateVersionSlips, judgeVersionSlip, VERSION_SLIPS } = await importTestData('version-slips')
+const { carriedValues, generateNestedTrials, judgeNestedCause, staleTagSize } = await importTestData('nested-trials')
 const { judgeCause, MAX_SURE_AND_WRONG, UNKNOWN_MISTAKES } = await importTestData('unknown-mistakes')
 
 /** @type {(count: number, total?: number) => { value: number, unit: string }} */
@@ -50,6 +54,9 @@ export function rows() {
     ...loops(sources['recorded frames']),
     ...restored,
     ...slips(sources['recorded frames']),
+    highCounts(sources['recorded frames']),
+    ...versionSlips(sources['recorded frames']),
+    ...nestedSlips(),
     ...unknownMistakes(sources['recorded frames']),
     ...withoutContext(all),
     ...times(Object.values(sources).flat()),
@@ -98,6 +105,47 @@ function slips(frames) {
       { what: `${name}: wrong, and called the cause`, ...share(counts.certain) },
     ]
   })
+}
+
+/** @param {readonly import('../../codec/testdata/diagnosis-trials.ts').SoundFrame[]} frames */
+function highCounts(frames) {
+  const sure = [...generateSlips(frames, countOneTooHigh, TRIALS, SEED)].filter((trial) => {
+    const diagnosis = diagnose(trial.broken, trial.known)
+    return isRestored(trial, diagnosis) && isSure(diagnosis)
+  })
+  return { what: 'a count one too high: right and sure', ...share(sure.length), goal: 75, isLeast: true }
+}
+
+/** @type {(name: string, results: readonly string[], goal?: number) => import('../measure.mjs').Row[]} */
+function causeRows(name, results, goal) {
+  const shareOf = (result) => share(results.filter((one) => one === result).length, results.length)
+  return [
+    { what: `${name}: right cause`, ...shareOf('right'), ...(goal && { goal, isLeast: true }) },
+    { what: `${name}: wrong, as a possible cause`, ...shareOf('hedged') },
+    { what: `${name}: wrong and sure`, ...shareOf('sure') },
+  ]
+}
+
+/** @param {readonly import('../../codec/testdata/diagnosis-trials.ts').SoundFrame[]} frames */
+function versionSlips(frames) {
+  return VERSION_SLIPS.flatMap((slip) => {
+    const results = Array.from(generateVersionSlips(frames, slip, VERSION_TRIALS, SEED), (trial) =>
+      judgeVersionSlip(slip, trial, diagnose(trial.broken, trial.known)),
+    )
+    return causeRows(slip.name, results, slip.goal)
+  })
+}
+
+function nestedSlips() {
+  const values = carriedValues()
+  return [...SLIPS.slice(0, 2), { name: 'a stale size of a tagged field', slip: staleTagSize }].flatMap(
+    ({ name, slip }) => {
+      const results = Array.from(generateNestedTrials(values, slip, 3, NESTED_TRIALS, SEED), (trial) =>
+        judgeNestedCause(trial, diagnose(trial.broken, trial.known)),
+      )
+      return causeRows(`in nested formats, ${name}`, results)
+    },
+  )
 }
 
 /** @param {readonly import('../../codec/testdata/diagnosis-trials.ts').SoundFrame[]} frames */

@@ -21,14 +21,15 @@ import { worstOf } from '../layout/problem.ts'
 import { hasSecrets, secretsIn } from '../layout/secrets.ts'
 import { type Candidate, candidatesFor } from './identify/candidates.ts'
 import { type Chosen, requestAt } from './identify/possible-specs.ts'
-import type { Diagnosis, Explanation, Foreign } from './diagnosis.ts'
+import { type Diagnosis, type Explanation, type Foreign, isNested } from './diagnosis.ts'
 import { withDoubts } from './cause/doubts.ts'
+import { explainNestedValues } from './cause/nested-repairs.ts'
 import { type Hypothesis, Probe } from './hypotheses/probe.ts'
 import { decodesCleanly, isStructural, severeProblems } from './severe-problems.ts'
 import { onlyErrorCode, otherSide, otherVersion, wrongFrameVersion } from './hypotheses/versions.ts'
 import { otherHeaderVersion, wrongCorrelationId } from './hypotheses/header.ts'
 import { wrongBatchField } from './hypotheses/batch-fields.ts'
-import { nullFields, wrongEncoding } from './hypotheses/encoding.ts'
+import { nullFields, wrongEncoding, wrongValueEncoding } from './hypotheses/encoding.ts'
 import { littleEndianBatches, provenBatchLengths, wrongChecksum } from './hypotheses/records.ts'
 import { noSize, oddSize, oddSizeOf, surplusBytes, wrongSize } from './hypotheses/size.ts'
 import { misplacedThrottleTime } from './hypotheses/throttle-time.ts'
@@ -92,6 +93,7 @@ const ALL_HYPOTHESES: readonly Hypothesis[] = [
   nullFields,
   misplacedThrottleTime,
   wrongEncoding,
+  wrongValueEncoding,
   otherVersion,
   otherSide,
   surplusBytes,
@@ -114,7 +116,7 @@ export function diagnose(
   const { spec, layout: plain } = skipOddSize(found.spec, first, meter)
   const probe = new Probe(bytes, spec, plain, meter)
   const hasNoFrame = foreign !== undefined || spec.format === UNRECOGNISED_FORMAT
-  const lacksSize = spec.format === 'header+body' && (chosen.lacksSize ?? (!chosen.format && spec.side === 'request'))
+  const lacksSize = lacksSizeBy(spec, chosen)
   const explanations = hasNoFrame
     ? []
     : withDoubts(
@@ -149,6 +151,10 @@ export function diagnose(
     tried: meter.tried,
   }
 }
+
+/** Whether a missing size is a mistake, and not just the part of a frame that was chosen. */
+const lacksSizeBy = ({ format, side }: FrameSpec, chosen: Chosen): boolean =>
+  format === 'header+body' && (chosen.lacksSize ?? (!chosen.format && side === 'request'))
 
 /** Even with a format chosen by the user, the size may be no int32. Then the frame after that size is decoded. */
 function skipOddSize(spec: FrameSpec, layout: Layout, meter: Meter): { spec: FrameSpec; layout: Layout } {
@@ -191,19 +197,22 @@ function explanationsOf(
   const shifted = tryHypotheses(probe, [wrongBatchField])
   if (shifted.length > 0) return shifted
   const severe = severeProblems(probe.layout)
-  if (severe.length === 0)
-    return tryHypotheses(probe, [
-      noSize,
-      valueVersion,
-      provenBatchLengths,
-      littleEndianBatches,
-      wrongCorrelationId(expectedId),
-    ])
+  if (severe.length === 0) return explainSoundBytes(probe, lacksSizeBy(probe.spec, chosen), expectedId)
   if (!severe.some(isStructural)) return tryHypotheses(probe, [wrongChecksum])
   if (probe.spec.sizeWidth !== undefined) return tryHypotheses(probe, [oddSize])
   if (probe.missing > MAX_SIZE_ERROR) return tryHypotheses(probe, TRUNCATED_FRAME_HYPOTHESES)
   const found = tryHypotheses(probe, ALL_HYPOTHESES)
   return ranked([...preferStatedVersion(found), ...otherExplanations(probe, others, chosen)])
+}
+
+/** The mistakes that do not stop decoding. Those of the frame come before those inside its nested formats. */
+function explainSoundBytes(probe: Probe, lacksSize: boolean, expectedId?: number): Explanation[] {
+  const hypotheses = [noSize, valueVersion, provenBatchLengths, littleEndianBatches, wrongCorrelationId(expectedId)]
+  const found = tryHypotheses(probe, hypotheses)
+  const { explanations: nested, fitsOtherVersion } = explainNestedValues(probe)
+  const comesFirst = ({ code }: Explanation): boolean =>
+    code === 'size-missing' ? lacksSize : code !== 'value-version' || fitsOtherVersion
+  return found.some(comesFirst) ? [...found, ...nested] : [...nested, ...found]
 }
 
 /** A body in the wrong encoding often is a valid body of another version. The fix that keeps the stated version comes first. */
@@ -255,6 +264,6 @@ function severityOf(
 ): Diagnosis['severity'] {
   if (foreign) return 'error'
   const worst = worstOf([...layout.problems, ...remarks.filter(({ severity }) => severity !== 'info')])
-  if (explanations.some(({ code }) => HIDDEN_BATCH_MISTAKES.has(code))) return 'error'
+  if (explanations.some((one) => HIDDEN_BATCH_MISTAKES.has(one.code) && !isNested(one))) return 'error'
   return worst === 'incomplete' && explanations.some(({ fix }) => fix !== undefined) ? 'error' : worst
 }

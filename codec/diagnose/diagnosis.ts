@@ -25,6 +25,7 @@ export type ExplanationCode =
   | 'other-format' // not a frame, or another part of one
   | 'tags-missing' // one struct lacks its tag buffer
   | 'tag-count-missing' // or only the number of its tagged fields
+  | 'tag-size' // the size of a tagged field is not that of its value
   | 'tags-surplus' // one zero too many where tag buffers are
   | 'tags-missing-everywhere'
   | 'no-plus-one' // a compact length that states the length itself
@@ -143,6 +144,9 @@ export interface Explanation extends FrameSpec {
   /** For sorting: how much in the bytes supports it, minus how unlikely the mistake is. */
   readonly score: number
 }
+
+/** Whether the mistake is inside a nested format, so that the frame around it is well-formed. */
+export const isNested = ({ facts }: Pick<Cause, 'facts'>): boolean => facts.within !== undefined
 
 /** Where a strict left-to-right decoder stops. */
 export interface Break {

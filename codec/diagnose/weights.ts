@@ -263,6 +263,7 @@ export const SYSTEMATIC_COSTS = {
   otherEncoding: 9,
   otherEncodingInBody: 10,
   classicInOneKind: 11,
+  compactInOneKind: 11,
   addedTags: 12,
   littleEndianHeader: 9,
   littleEndian: 6,
@@ -274,6 +275,7 @@ export const SYSTEMATIC_COSTS = {
   terminator: 12,
   terminatorInBody: 13,
   uuidForm: 14,
+  tagSize: 11,
 } as const
 /** For a mistake in one slot. */
 export const LOCAL_COSTS = {
@@ -283,6 +285,7 @@ export const LOCAL_COSTS = {
   headerTags: 5,
   littleEndianApiKey: 9,
   recordsLength: 8,
+  tagSize: 10,
   nullMarker: 7,
   noTags: 8,
   addedTags: 8,
@@ -308,6 +311,10 @@ export const LOCAL_COSTS = {
   omittedValue: 18,
   omittedLength: 20,
 } as const
+/** For each of two missing fields that came with later versions. An encoder that gains a version often forgets several. */
+export const FORGOTTEN_FIELD_COST = 12
+/** For a nested value without its version, or without its last field of opaque bytes. Encoders easily forget both. */
+export const OMITTED_END_COST = 11
 /** For a Records field that is, or is not, exactly some batches. */
 export const BATCHES_BONUS = 40
 export const NO_BATCHES_PENALTY = 6

@@ -5,7 +5,7 @@
 import { concat, sameBytes, spliced } from '../bytes/byte-arrays.ts'
 import { uvarintBytes } from '../bytes/varint.ts'
 import { int32Bytes } from '../diagnose/cause/change-bytes.ts'
-import type { Diagnosis, Explanation } from '../diagnose/diagnosis.ts'
+import type { Cause, Diagnosis, Explanation } from '../diagnose/diagnosis.ts'
 import { allPaths } from '../layout/all-paths.ts'
 import type { Layout } from '../layout/layout.ts'
 import { batchesOf } from '../records/batch-values.ts'
@@ -28,7 +28,7 @@ export interface LoopTrial extends Trial {
 export const LOOP_GOALS: Record<Loop, number> = { element: 75, record: 80, batch: 70 }
 export const MAX_LOOP_SURE_AND_WRONG = 2
 
-const withoutIndexes = (path: string): string => path.replaceAll(/\[\d+\]/g, '[]')
+export const withoutIndexes = (path: string): string => path.replaceAll(/\[\d+\]/g, '[]')
 const range = (length: number): number[] => Array.from({ length }, (_, i) => i)
 
 /** The numbers that tell the elements of an array apart. */
@@ -131,7 +131,7 @@ export function* generateLoopTrials(
   }
 }
 
-function namesField({ field }: LoopTrial, { at, facts }: Explanation): boolean {
+export function namesField({ field }: Pick<LoopTrial, 'field'>, { at, facts }: Cause): boolean {
   const neighbours = [facts.orMissing, facts.orResized].join(', ').split(', ')
   return (
     withoutIndexes(at.path).replace('._tags[]', '') === field ||

@@ -58,6 +58,8 @@ const wrongCount: Slip = (layout, row) => {
   return [count - 1, count + 1].filter((own) => own >= 0).map((own) => ({ ...rangeOf(layout, row), bytes: write(own) }))
 }
 
+export const countOneTooHigh: Slip = (layout, row) => wrongCount(layout, row).slice(-1)
+
 const omittedField: Slip = (layout, row) =>
   /^(?:bool|u?int\d+|uuid)$/.test(layout.shape(row).code) && isBodyField(layout, row)
     ? [{ ...rangeOf(layout, row), bytes: new Uint8Array(0) }]

@@ -2,7 +2,7 @@
 import { sameBytes } from '../../bytes/byte-arrays.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { isSizeChange } from './change-bytes.ts'
-import type { Explanation, FixChange } from '../diagnosis.ts'
+import { type Explanation, type FixChange, isNested, WHOLE_FRAME_CODES } from '../diagnosis.ts'
 import { hasImplausibleValue, plausibility } from '../score/plausibility.ts'
 import type { FixAttempt, Probe } from '../hypotheses/probe.ts'
 import { severeProblems } from '../severe-problems.ts'
@@ -61,7 +61,11 @@ export function withDoubts(
   return best && others.some((other) => isRival(other, best)) ? [{ ...best, doubt: 'others' }, ...others] : explanations
 }
 
-function beatsTruncation({ code, at, score }: Explanation, layout: Layout): boolean {
+function beatsTruncation(best: Explanation, layout: Layout): boolean {
+  const { code, at, score } = best
+  if (code === 'value-version' || isNested(best)) return true
+  // A value is short, so some mistake fits nearly any start of it. Several places, or a whole tagged field, are no chance.
+  if (layout.subject.kind === 'value' && code !== 'tag-size' && !WHOLE_FRAME_CODES.has(code)) return false
   // Any truncated string fits if its length is set to what is left of it.
   const onlyShortens = code === 'length-off' && severeProblems(layout).some(({ start }) => start === at.offset)
   return !onlyShortens && score >= plausibility(layout, true) - TRUNCATION_PENALTY
@@ -70,11 +74,24 @@ function beatsTruncation({ code, at, score }: Explanation, layout: Layout): bool
 /** Whether another explanation is about as likely, and neither the same mistake nor an addition to it. */
 function isRival(other: Explanation, best: Explanation): boolean {
   const { code, score } = other
+  if (isNested(other) !== isNested(best)) return false
   // A compact null is a zero, like a tag count, so one lost tag count can look like several nulls.
   const explainsNulls = best.code === 'null-fields' && (code === 'tags-missing' || code === 'tag-count-missing')
   // Which of several versions fits best does not change the cause.
-  const isSameMistake = code === 'other-version' && best.code === code
-  return (explainsNulls || best.score - score < RIVAL_MARGIN) && !isSameMistake && !includesFix(other, best)
+  const isOtherVersion = code === 'other-version' && best.code === code
+  // The words for a value's version name the fields that it lacks.
+  const isSameMistake = isOtherVersion || (best.code === 'value-version' && code === 'field-missing')
+  const isClose = explainsNulls || best.score - score < RIVAL_MARGIN
+  return isClose && !isSameMistake && !includesFix(other, best) && !yieldsToCount(other, best)
+}
+
+const isInOnePlace = ({ also, facts }: Explanation): boolean => !also && Number(facts.places ?? 1) === 1
+
+/** An element that is only counted can also be made up: from the bytes of several others, or from defaults. */
+function yieldsToCount(other: Explanation, best: Explanation): boolean {
+  const isOneCount =
+    best.code === 'count-off' && isInOnePlace(best) && Number(best.facts.stated) > Number(best.facts.length)
+  return isOneCount && (!isInOnePlace(other) || other.facts.fills === 'element')
 }
 
 /** Whether the first explanation makes all changes of the second. A size that only follows from them does not count. */

@@ -2,7 +2,13 @@
  * Compares fixes that read the same numbers as different fields. A small number is as likely in one field as in the next,
  * so plausible values hardly tell such fixes apart. Implausible values do.
  */
-import { type Explanation, type ExplanationCode, WHOLE_FRAME_CODES } from '../diagnosis.ts'
+import {
+  type Cause,
+  type Explanation,
+  type ExplanationDetails,
+  type ExplanationCode,
+  WHOLE_FRAME_CODES,
+} from '../diagnosis.ts'
 import { NEIGHBOUR_MARGIN } from '../weights.ts'
 import { fieldNameOf } from './sites.ts'
 
@@ -34,19 +40,36 @@ export function withLeadPerElement<T extends WithMisfit>(explanations: readonly 
  */
 export function withNeighbours<T extends WithMisfit>(explanations: readonly T[]): T[] {
   return explanations.map((one) => {
-    const equals = explanations.filter((other) => fitsAsWell(other, one)).sort((a, b) => a.at.offset - b.at.offset)
-    if (equals.length === 0) return one
-    const namesWith = (code: ExplanationCode): string =>
-      [...new Set(equals.filter((other) => other.code === code).map(({ at }) => fieldNameOf(at.path)))].join(', ')
-    const facts = { ...one.facts, orMissing: namesWith('field-missing'), orResized: namesWith('integer-width') }
-    return { ...one, facts, doubt: one.doubt === 'values' ? one.doubt : 'others' }
+    if (!shiftsNeighbours(one)) return one
+    const equals = explanations.filter((other) => other.misfit <= one.misfit + NEIGHBOUR_MARGIN)
+    const neighbours = causesOf(one).map((cause) => equals.flatMap((other) => findReplacement(cause, one, other) ?? []))
+    if (neighbours.every(({ length }) => length === 0)) return one
+    const [first, ...also] = causesOf(one).map(({ code, at, facts }, i) => ({
+      code,
+      at,
+      facts: { ...facts, ...nameNeighbours(neighbours[i]!) },
+    }))
+    return { ...one, ...first, ...(one.also && { also }), doubt: one.doubt === 'values' ? one.doubt : 'others' }
   })
 }
 
-const shiftsNeighbours = ({ code }: Explanation): boolean => code === 'field-missing' || code === 'integer-width'
+const causesOf = (one: Explanation): Cause[] => [one, ...(one.also ?? [])]
 
-function fitsAsWell(other: WithMisfit, one: WithMisfit): boolean {
-  if (!shiftsNeighbours(other) || !shiftsNeighbours(one)) return false
-  const isOtherField = fieldNameOf(other.at.path) !== fieldNameOf(one.at.path)
-  return isOtherField && other.misfit <= one.misfit + NEIGHBOUR_MARGIN
+const shiftsNeighbours = ({ code }: Cause): boolean => code === 'field-missing' || code === 'integer-width'
+
+const isSameField = (a: Cause, b: Cause): boolean => fieldNameOf(a.at.path) === fieldNameOf(b.at.path)
+
+/** The mistake that `other` has in place of `cause`, if that is all in which it differs from `one`. */
+function findReplacement(cause: Cause, one: Explanation, other: Explanation): Cause | undefined {
+  const kept = causesOf(one).filter((own) => own !== cause)
+  const [replacement, ...more] = causesOf(other).filter((its) => !kept.some((own) => isSameField(own, its)))
+  if (!replacement || more.length > 0 || causesOf(other).length !== kept.length + 1) return undefined
+  return [cause, replacement].every(shiftsNeighbours) && !isSameField(replacement, cause) ? replacement : undefined
+}
+
+function nameNeighbours(neighbours: readonly Cause[]): ExplanationDetails {
+  const inOrder = neighbours.toSorted((a, b) => a.at.offset - b.at.offset)
+  const namesWith = (code: ExplanationCode): string =>
+    [...new Set(inOrder.filter((other) => other.code === code).map(({ at }) => fieldNameOf(at.path)))].join(', ')
+  return inOrder.length === 0 ? {} : { orMissing: namesWith('field-missing'), orResized: namesWith('integer-width') }
 }

@@ -3,7 +3,7 @@ import { int32At } from '../../bytes/numbers.ts'
 import { areFrames } from '../../input/whole-frames.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { isBroken, MAX_FRAME_BYTES, type Problem } from '../../layout/problem.ts'
-import type { Foreign, Explanation, RootCause } from '../diagnosis.ts'
+import { type Foreign, type Explanation, isNested, type RootCause } from '../diagnosis.ts'
 import { severeProblems } from '../severe-problems.ts'
 import { sizeCause } from '../hypotheses/size.ts'
 import { TRUNCATION_CODES } from '../score/plausibility.ts'
@@ -25,7 +25,8 @@ export function rootCauseOf(
   }
   const severe = severeProblems(layout)
   const [best] = explanations
-  const isReadable = best && (NON_FATAL_CODES.has(best.code) || (lacksSize && best.code === 'size-missing'))
+  const isReadable =
+    best && (NON_FATAL_CODES.has(best.code) || isNested(best) || (lacksSize && best.code === 'size-missing'))
   if (best && (severe.length > 0 || isReadable) && isConvincing(best)) return fromExplanation(best, severe)
   if (isSizeTooSmall(layout, severe)) {
     const { code, at, facts } = sizeCause(layout.bytes)

@@ -6,7 +6,7 @@ import { crc32c } from '../../bytes/crc32c.ts'
 import { getApi } from '../../catalog/apis.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { composeChanges, fixOf, withSizeChange } from './change-bytes.ts'
-import type { Cause, Fix, Explanation, ExplanationCode } from '../diagnosis.ts'
+import { type Cause, type Fix, type Explanation, type ExplanationCode, WHOLE_FRAME_CODES } from '../diagnosis.ts'
 import { isWeak } from './doubts.ts'
 import { withLeadPerElement, type WithMisfit, withNeighbours } from './equal-fits.ts'
 import { decodesCleanly, severeProblems, lacksOnlyItsEnd } from '../severe-problems.ts'
@@ -72,9 +72,19 @@ function preferWrittenUuid(explanations: readonly Explanation[]): readonly Expla
   return explanations.map((one) => (readsName(one) && one.score > limit ? { ...one, score: limit } : one))
 }
 
+/** Content that is whole in another version also reads as the stated one in the wrong encoding, and classic lengths score higher. */
+function preferValueVersion(explanations: readonly Explanation[]): readonly Explanation[] {
+  const scores = explanations.filter(({ code }) => code === 'value-version').map(({ score }) => score)
+  if (scores.length === 0) return explanations
+  const limit = Math.max(...scores) - RIVAL_MARGIN
+  return explanations.map((one) =>
+    WHOLE_FRAME_CODES.has(one.code) && one.score > limit ? { ...one, score: limit } : one,
+  )
+}
+
 /** Best first, and of equal scores the one with fewer mistakes. There is a limit for each code. */
 export function ranked(all: readonly Explanation[]): Explanation[] {
-  const explanations = preferWrittenUuid(all)
+  const explanations = preferValueVersion(preferWrittenUuid(all))
   const counts = new Map<ExplanationCode, number>()
   const best = Math.max(...explanations.map(({ score }) => score))
   return explanations

@@ -4,29 +4,30 @@
  */
 import type { Splice } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'
-import { uvarintBytes } from '../../bytes/varint.ts'
+import { uvarintAt, uvarintBytes } from '../../bytes/varint.ts'
 import { writtenAt } from '../../bytes/written-length.ts'
 import { type FrameSpec, hasHeader, hasSize, isFrame, usualHeaderVersion } from '../../frame/frame-spec.ts'
 import type { Layout } from '../../layout/layout.ts'
+import { messageOfShape } from '../../layout/shape.ts'
 import type { Cause } from '../diagnosis.ts'
 import { swappedRequestAt } from '../identify/possible-specs.ts'
 import type { FixAttempt, Probe } from './probe.ts'
-import type { NumberEncoding } from '../repair/grammar.ts'
-import { correctionsOf, searchRepairs } from '../repair/search.ts'
+import { grammarOfValue, isWholeElement, type NumberEncoding } from '../repair/grammar.ts'
+import { correctionsOf, type Origin, type SearchLimits, searchRepairs } from '../repair/search.ts'
 import type { Correction } from '../repair/walk.ts'
 import { parseWrittenUuid } from '../repair/written-uuid.ts'
 import { resolvedSpec } from './header.ts'
 import { severeProblems } from '../severe-problems.ts'
 import { integerBytes } from '../cause/change-bytes.ts'
 import { withoutLead } from '../cause/sites.ts'
-import { MAX_COMMON_COST, MAX_UNSIZED_COST } from '../weights.ts'
+import { MAX_COMMON_COST, MAX_UNSIZED_COST, OMITTED_END_COST } from '../weights.ts'
 
 const MAX_NAMED_FIELDS = 3
 
 /** Hypothesis: the encoding is right, and the only mistake is null in fields that are not nullable. */
 export function* nullFields(probe: Probe): Iterable<FixAttempt> {
   const nulls = severeProblems(probe.layout)
-  if (!isFrame(probe.spec) || nulls.length === 0 || nulls.some(({ code }) => code !== 'null-not-allowed')) return
+  if (!probe.hasFields || nulls.length === 0 || nulls.some(({ code }) => code !== 'null-not-allowed')) return
   // A compact null is one byte, and a classic one an int16 or int32 of -1.
   const changes = nulls.map(({ start, end }) => ({
     start,
@@ -64,18 +65,52 @@ const MAX_VERIFIED = 12
 const MIN_BYTES = 8
 
 export function* wrongEncoding(probe: Probe): Iterable<FixAttempt> {
-  const { bytes, meter } = probe
+  const { bytes } = probe
   if (!isFrame(probe.spec) || bytes.length < MIN_BYTES) return
-  const isWhole = hasSize(probe.spec) && probe.int32(0) === bytes.length - 4
-  const spec = specOf(probe)
-  const { walks, steps } = searchRepairs(bytes, spec, {
+  const isWhole = probe.isEnclosed || (hasSize(probe.spec) && probe.int32(0) === bytes.length - 4)
+  yield* searchMistakes(probe, specOf(probe), isWhole ? Infinity : MAX_UNSIZED_COST)
+}
+
+/** The same for one of Kafka's nested formats. Its version is taken as it is read: `valueVersion` doubts that. */
+export function* wrongValueEncoding(probe: Probe): Iterable<FixAttempt> {
+  const { bytes, layout, spec } = probe
+  const message = layout.subject.kind === 'value' ? messageOfShape(layout.shape(0)) : undefined
+  if (!message || (bytes.length < MIN_BYTES && !probe.isEnclosed)) return
+  const leads = layout.children(0).filter((row) => layout.shape(row).words?.startsWith('value.'))
+  const hasVersion = leads.length === 1 && layout.shape(leads[0]!).words === 'value.version'
+  const offset = hasVersion || leads.length === 0 ? 0 : layout.end(leads.at(-1)!)
+  const origin = { slot: grammarOfValue(message, hasVersion), offset }
+  for (const attempt of searchMistakes(probe, { ...spec, version: message.version }, Infinity, origin))
+    yield { ...attempt, fixedSpec: spec, ...(lacksOnlyAnEnd(probe, attempt) && { cost: OMITTED_END_COST }) }
+}
+
+/** Whether a value lacks only the version before its fields, or a last field of opaque bytes, such as UserData. */
+function lacksOnlyAnEnd({ bytes, layout, isEnclosed }: Probe, { code, at, facts, also }: FixAttempt): boolean {
+  if (!isEnclosed || code !== 'field-missing' || also?.length) return false
+  return at.path === 'version' || (facts?.of === 'bytes' && at.offset === bytes.length && !endsWithStrayElement(layout))
+}
+
+/** After a count that is too high, the length of null or empty bytes reads as one more partition: -1, or 0 again. */
+function endsWithStrayElement(layout: Layout): boolean {
+  const last = layout.at(layout.bytes.length - 1)
+  if (layout.shape(last).role !== 'element') return false
+  const value = layout.value(last)
+  const isRepeat = (row: number): boolean =>
+    row !== last && layout.shape(row).role === 'element' && layout.value(row) === value
+  return value === -1 || layout.children(layout.parent(last)).some(isRepeat)
+}
+
+function* searchMistakes(probe: Probe, spec: FrameSpec, maxCost: number, origin?: Origin): Iterable<FixAttempt> {
+  const { bytes, meter } = probe
+  const limits: SearchLimits = {
     maxSteps: meter.searchSteps(bytes.length),
-    maxMistakes: probe.mayBeTruncated ? 1 : 2,
-    maxCost: isWhole ? Infinity : MAX_UNSIZED_COST,
+    maxMistakes: probe.mayBeTruncated || probe.options.hasOneMistake ? 1 : 2,
+    maxCost,
     // Many elements confirm a rare mistake as a size does, unless the bytes may just end early.
     ...(!probe.mayBeTruncated && { maxRepeatedCost: Infinity }),
     maxPenalty: Infinity,
-  })
+  }
+  const { walks, steps } = searchRepairs(bytes, spec, limits, origin)
   meter.countSearch(steps)
   for (const walk of walks.slice(0, MAX_VERIFIED)) {
     const corrections = correctionsOf(walk)
@@ -100,9 +135,9 @@ function specOf(probe: Probe): FrameSpec {
   return swapped ? { ...spec, ...swapped } : spec
 }
 
-function toSplice(bytes: Uint8Array, { slot, start, end, value, written, mistake }: Correction): Splice {
+function toSplice(bytes: Uint8Array, { slot, start, end, value, written }: Correction): Splice {
   const { width, plus } = slot.encoding
-  if (!mistake || typeof width !== 'number') return { start, end, bytes: uvarintBytes(value + plus) }
+  if (slot.kind === 'tag-end' || typeof width !== 'number') return { start, end, bytes: uvarintBytes(value + plus) }
   if (slot.kind === 'uuid')
     return { start, end, bytes: parseWrittenUuid(bytes.subarray(start, end))?.uuid ?? new Uint8Array(width) }
   // `value` is not exact beyond 53 bits.
@@ -125,10 +160,16 @@ function describe(bytes: Uint8Array, spec: FrameSpec, group: readonly Correction
       at,
       facts: { written: parseWrittenUuid(bytes.subarray(start, end))!.form, hex, places: group.length },
     }
+  if (code === 'tag-size') {
+    const stated = uvarintAt(bytes, start)
+    const facts = { name: slot.field!.name, stated, length: value, found: stated, right: value, hex }
+    return { code, at, facts: { ...facts, places: group.length } }
+  }
   const { width, plus } = slot.encoding
   const was = hexEncode(bytes.subarray(start, end), ' ')
   const literal = writtenAt(bytes, start, width === 2 ? 'int16' : width === 4 ? 'int32' : 'uvarint')?.value ?? 0
   const usual = usualHeaderVersion(spec)
+  const isOtherEncoding = code === 'classic-body' || code === 'flexible-body'
   const facts = {
     of: slot.kind,
     was,
@@ -141,6 +182,8 @@ function describe(bytes: Uint8Array, spec: FrameSpec, group: readonly Correction
     count: code === 'tag-count-missing' ? value : group.length,
     version: spec.version!,
     tags: group.some((one) => one.slot.kind === 'tags') === (code === 'flexible-body') ? 'with' : 'without',
+    ...(isOtherEncoding && group.every((one) => one.slot.kind === slot.kind) && { only: slot.kind }),
+    ...(code === 'field-missing' && isWholeElement(slot) && { fills: 'element' }),
     ...(slot.inHeader && { apiKey: spec.apiKey!, usual, other: usual + (code === 'header-tags-missing' ? -1 : 1) }),
     ...((slot.kind === 'records' || WRONG_VALUES.has(code)) && { stated: literal - plus }),
     ...(slot.kind === 'marker'
@@ -156,7 +199,7 @@ function describe(bytes: Uint8Array, spec: FrameSpec, group: readonly Correction
 function pathOf({ slot, loop }: Correction): string {
   const indexes: number[] = []
   for (let open = loop; open; open = open.outer) indexes.push(open.index)
-  return slot.path.replaceAll('[]', () => `[${indexes.pop()}]`)
+  return slot.path.replaceAll('[]', () => `[${indexes.pop()}]`).replace(/^\./, '')
 }
 
 function nameOf({ width, plus, littleEndian }: NumberEncoding): string {

@@ -2,13 +2,14 @@
 import type { Splice } from '../../bytes/byte-arrays.ts'
 import type { Layout } from '../../layout/layout.ts'
 import type { Cause, ExplanationDetails, FieldLocation, ExplanationCode } from '../diagnosis.ts'
-import { lacksOnlyItsEnd } from '../severe-problems.ts'
+import { TRUNCATION_CODES } from '../score/plausibility.ts'
+import { lacksOnlyItsEnd, severeProblems } from '../severe-problems.ts'
 import { hasSwappedSize } from '../identify/possible-specs.ts'
 import type { Meter } from '../meter.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import { opened } from '../../frame/nested-formats.ts'
-import { hasHeader, hasSize, headerStart } from '../../frame/frame-spec.ts'
+import { hasHeader, hasSize, headerStart, isFrame } from '../../frame/frame-spec.ts'
 
 /** One explanation to try. */
 export interface FixAttempt {
@@ -40,6 +41,13 @@ export interface FixAttempt {
 /** Yields what could explain the bytes; may also read them in other ways. */
 export type Hypothesis = (probe: Probe) => Iterable<FixAttempt>
 
+interface ProbeOptions {
+  /** Whether the bytes are the content of a field, whose length confirms their end. */
+  readonly isEnclosed?: boolean
+  /** Whether pairs of mistakes are not searched for. */
+  readonly hasOneMistake?: boolean
+}
+
 export class Probe {
   #opened: Layout | undefined
 
@@ -49,11 +57,27 @@ export class Probe {
     /** The bytes read by `spec`, without nested formats. */
     readonly layout: Layout,
     readonly meter: Meter,
+    readonly options: ProbeOptions = {},
   ) {}
+
+  get isEnclosed(): boolean {
+    return this.options.isEnclosed === true
+  }
+
+  /** Whether the bytes are a message: a frame, or a nested format in one. */
+  get hasFields(): boolean {
+    return this.isEnclosed || isFrame(this.spec)
+  }
 
   /** The layout with its nested formats. */
   get opened(): Layout {
     return (this.#opened ??= opened(this.layout))
+  }
+
+  withMeter(meter: Meter): Probe {
+    const copy = new Probe(this.bytes, this.spec, this.layout, meter, this.options)
+    copy.#opened = this.opened
+    return copy
   }
 
   read(bytes: Uint8Array, spec: FrameSpec): Layout {
@@ -85,6 +109,9 @@ export class Probe {
 
   /** Whether truncation explains all problems, and a size that counts itself does not. */
   get mayBeTruncated(): boolean {
+    if (this.isEnclosed) return false
+    if (this.layout.subject.kind === 'value')
+      return severeProblems(this.layout).every(({ code }) => TRUNCATION_CODES.has(code))
     return this.missing !== 4 && (this.missing > 0 || !hasSize(this.spec)) && lacksOnlyItsEnd(this.layout)
   }
 

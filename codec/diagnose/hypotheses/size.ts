@@ -4,7 +4,7 @@ import { concat } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import { int32Bytes } from '../cause/change-bytes.ts'
 import type { FixAttempt, Probe } from './probe.ts'
-import { hasSize, isFrame } from '../../frame/frame-spec.ts'
+import { hasSize } from '../../frame/frame-spec.ts'
 import type { Cause } from '../diagnosis.ts'
 import { countSpareBytes, severeProblems } from '../severe-problems.ts'
 import { hasSwappedSize, requestAt } from '../identify/possible-specs.ts'
@@ -41,7 +41,7 @@ export const MAX_SPARE_BYTES = 8
 /** The frame is right except for a few bytes after its last field. */
 export function* surplusBytes(probe: Probe): Iterable<FixAttempt> {
   const count = countSpareBytes(probe.layout)
-  if (count === 0 || count > MAX_SPARE_BYTES || !isFrame(probe.spec)) return
+  if (count === 0 || count > MAX_SPARE_BYTES || !probe.hasFields) return
   const { start, end, path } = severeProblems(probe.layout)[0]!
   const nonZero = probe.bytes.subarray(start, end).filter((byte) => byte !== 0).length
   const cost = SURPLUS_COSTS.any + SURPLUS_COSTS.nonZeroByte * nonZero

@@ -6,13 +6,12 @@ import { getMessage, hasMessage } from '../../catalog/message-schemas.ts'
 import { listRecordTypes } from '../../catalog/record-types.ts'
 import { formatNamed } from '../../frame/nested-formats.ts'
 import type { Layout } from '../../layout/layout.ts'
-import type { NodeShape } from '../../layout/shape.ts'
 import { decodeNested } from '../../nested/decode-nested.ts'
 import type { FieldSchema, MessageSchema } from '../../schema/types.ts'
 import { inRange } from '../../schema/versions.ts'
 import { int16Bytes, int32Bytes } from '../cause/change-bytes.ts'
 import type { ExplanationDetails } from '../diagnosis.ts'
-import { decodesCleanly, severeProblems } from '../severe-problems.ts'
+import { decodesCleanly, listSuspectValues, severeProblems } from '../severe-problems.ts'
 import { plausibility } from '../score/plausibility.ts'
 import type { FixAttempt, Probe } from './probe.ts'
 import { writtenAt } from '../../bytes/written-length.ts'
@@ -35,7 +34,7 @@ function* inWholeValue(probe: Probe): Iterable<FixAttempt> {
 function* inNestedValues(probe: Probe): Iterable<FixAttempt> {
   const { opened, spec, bytes } = probe
   const found: Fitting[] = []
-  for (const row of brokenValues(opened)) {
+  for (const row of listSuspectValues(opened)) {
     const best = bestVersion(probe, row, found.at(-1)?.version)
     if (best) found.push(best)
   }
@@ -58,19 +57,6 @@ function bestVersion(probe: Probe, row: number, likely?: number): Fitting | unde
   const [same] = likely === undefined ? [] : fittingVersions(probe, value, [likely])
   if (same) return same
   return [...fittingVersions(probe, value)].sort((a, b) => plausibility(b.layout) - plausibility(a.layout))[0]
-}
-
-/** The rows of values with a problem, and of all others of the same shape, because not every problem is recorded. */
-function brokenValues(opened: Layout): readonly number[] {
-  const { tape } = opened
-  const shapes = new Set<NodeShape>()
-  for (const { row, severity } of tape.problems) {
-    const value = severity === 'warning' ? opened.lineage(row).findLast((at) => tape.shape(at).format) : undefined
-    if (value !== undefined) shapes.add(tape.shape(value))
-  }
-  return shapes.size === 0
-    ? []
-    : Array.from({ length: tape.length }, (_, row) => row).filter((row) => shapes.has(tape.shape(row)))
 }
 
 interface VersionedValue {

@@ -3,7 +3,7 @@ import { getApi } from '../../catalog/apis.ts'
 import { messageOf, resolveHeader } from '../../frame/header.ts'
 import { type FrameSpec, hasHeader, usualHeaderVersion } from '../../frame/frame-spec.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
-import type { ResolvedField, ResolvedStruct, ResolvedType } from '../../schema/types.ts'
+import type { ResolvedField, ResolvedMessage, ResolvedStruct, ResolvedType } from '../../schema/types.ts'
 
 /** How a number is written. */
 export interface NumberEncoding {
@@ -28,7 +28,7 @@ export type SlotKind =
   | 'gap' // no bytes, but a place where encoders put a tag buffer by mistake
   | 'next-element'
   | 'next-tag'
-  | 'tag-end'
+  | 'tag-end' // after the value of a tagged field, where its size can be checked
 
 export interface GrammarSlot {
   readonly kind: SlotKind
@@ -39,6 +39,8 @@ export interface GrammarSlot {
   readonly encoding: NumberEncoding
   readonly field: ResolvedField | undefined
   readonly nullable: boolean
+  /** Whether it is a field that an earlier version of its struct lacks. */
+  readonly isOfLaterVersion: boolean
   /** Undefined at the end of the frame. */
   readonly next: GrammarSlot | undefined
   /** The first slot of an element or of a nullable struct, at index 0, or of each tagged field, by tag. */
@@ -51,6 +53,12 @@ export const classicWidth = (kind: SlotKind): number => (kind === 'string' ? 2 :
 
 export const isLength = ({ kind }: Pick<GrammarSlot, 'kind'>): boolean =>
   kind === 'string' || kind === 'array' || kind === 'bytes' || kind === 'records'
+
+/** Whether the slot is all that an element of its array has. */
+export function isWholeElement(slot: GrammarSlot): boolean {
+  const loop = slot.next?.kind === 'tags' ? slot.next.next : slot.next
+  return loop?.kind === 'next-element' && loop.inner[0] === slot
+}
 
 const grammars = new Map<string, GrammarSlot | undefined>()
 
@@ -69,12 +77,22 @@ export function grammarOf(spec: FrameSpec): GrammarSlot | undefined {
   return grammars.get(key)
 }
 
+const valueGrammars = new WeakMap<ResolvedStruct, GrammarSlot>()
+
+/** The first slot of a nested format, with the int16 version before its fields if it `hasVersion`. Paths begin with a dot. */
+export function grammarOfValue(message: ResolvedMessage, hasVersion: boolean): GrammarSlot {
+  if (!valueGrammars.has(message)) valueGrammars.set(message, compileStruct(message, '', undefined))
+  const fields = valueGrammars.get(message)!
+  return hasVersion ? createSlot('integer', '.version', 2, fields) : fields
+}
+
 function createSlot(
   kind: SlotKind,
   path: string,
   width: NumberEncoding['width'],
   next: GrammarSlot | undefined,
   field?: ResolvedField,
+  isOfLaterVersion = false,
 ): GrammarSlot {
   return {
     kind,
@@ -84,30 +102,43 @@ function createSlot(
     encoding: { width, plus: Number(width === 'uvarint' && isLength({ kind })), littleEndian: false },
     field,
     nullable: field?.nullable === true && !path.endsWith(']'),
+    isOfLaterVersion,
     next,
     inner: [],
   }
 }
 
-function compileStruct(struct: ResolvedStruct, path: string, next: GrammarSlot | undefined): GrammarSlot {
+const sinceOf = ({ schema }: ResolvedField): number => schema.versions?.lo ?? 0
+
+/** `since` is the first version that has the struct. */
+function compileStruct(struct: ResolvedStruct, path: string, next: GrammarSlot | undefined, since = 0): GrammarSlot {
   const nameOf = ({ name, key }: ResolvedField): string => (path === 'header' ? key.replace('requestApi', 'api') : name)
+  const isLater = (field: ResolvedField): boolean => sinceOf(field) > since
   return struct.fields.reduceRight(
-    (after, field) => compileValue(field.type, field, `${path}.${nameOf(field)}`, after),
+    (after, field) => compileValue(field.type, field, `${path}.${nameOf(field)}`, after, isLater(field)),
     struct.flexible ? compileTags(struct, `${path}._tags`, next) : createSlot('tags', path, 0, next),
   )
 }
 
 function compileTags({ tagged }: ResolvedStruct, path: string, next: GrammarSlot | undefined): GrammarSlot {
   const loop = createSlot('next-tag', path, 0, next)
-  const end = createSlot('tag-end', path, 0, loop)
-  for (const field of tagged) loop.inner[field.tag] = compileValue(field.type, field, `${path}[].${field.name}`, end)
+  for (const field of tagged) {
+    const end = createSlot('tag-end', `${path}[].size`, 0, loop, field)
+    loop.inner[field.tag] = compileValue(field.type, field, `${path}[].${field.name}`, end)
+  }
   return createSlot('gap', path, 0, createSlot('tags', path, 'uvarint', loop))
 }
 
-function compileValue(type: ResolvedType, field: ResolvedField, path: string, next: GrammarSlot): GrammarSlot {
+function compileValue(
+  type: ResolvedType,
+  field: ResolvedField,
+  path: string,
+  next: GrammarSlot,
+  isLater = false,
+): GrammarSlot {
   switch (type.kind) {
     case 'struct': {
-      const first = compileStruct(type.struct, path, next)
+      const first = compileStruct(type.struct, path, next, sinceOf(field))
       if (!field.nullable || type !== field.type) return first
       const marker = createSlot('marker', path, 1, next, field)
       marker.inner.push(first)
@@ -116,17 +147,17 @@ function compileValue(type: ResolvedType, field: ResolvedField, path: string, ne
     case 'array': {
       const loop = createSlot('next-element', path, 0, field.compact ? createSlot('gap', path, 0, next) : next)
       loop.inner.push(compileValue(type.element, field, `${path}[]`, loop))
-      return createSlot('array', path, field.compact ? 'uvarint' : 4, loop, field)
+      return createSlot('array', path, field.compact ? 'uvarint' : 4, loop, field, isLater)
     }
     case 'string':
     case 'bytes':
     case 'records':
-      return createSlot(type.kind, path, field.compact ? 'uvarint' : classicWidth(type.kind), next, field)
+      return createSlot(type.kind, path, field.compact ? 'uvarint' : classicWidth(type.kind), next, field, isLater)
     case 'bool':
     case 'float64':
     case 'uuid':
-      return createSlot(type.kind, path, WIDTHS[type.kind], next, field)
+      return createSlot(type.kind, path, WIDTHS[type.kind], next, field, isLater)
     default:
-      return createSlot('integer', path, WIDTHS[type.kind], next, field)
+      return createSlot('integer', path, WIDTHS[type.kind], next, field, isLater)
   }
 }

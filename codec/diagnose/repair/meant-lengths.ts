@@ -1,6 +1,8 @@
 /** The value that an encoder meant when it wrote a wrong length or count. NaN means that the bytes rule the mistake out. */
+import { sameBytes } from '../../bytes/byte-arrays.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { isUtf8 } from '../../bytes/utf8.ts'
+import { uvarintBytes } from '../../bytes/varint.ts'
 import { LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
 import { isText } from '../score/value-scores.ts'
 import { MAX_NEAR_ERROR } from '../weights.ts'
@@ -96,6 +98,17 @@ function endOfCharacters(bytes: Uint8Array, start: number, count: number, astral
     left -= width === 4 ? astralUnits : 1
   }
   return at
+}
+
+/**
+ * The length of the batches that follow. If the bytes before them already are that length, its first byte was read as
+ * part of another field, and the mistake is earlier.
+ */
+export const wholeBatches: Intended = (_, slot, bytes, start) => {
+  const length = lengthOfBatches(bytes, start)
+  const compact = uvarintBytes(length + 1)
+  const isWritten = slot.encoding.plus === 1 && sameBytes(bytes.subarray(start - compact.length, start), compact)
+  return length === 0 || isWritten ? NaN : length
 }
 
 /** The smallest message of magic 0, without offset and size. */

@@ -5,16 +5,16 @@
  * also tried in every element of an array.
  */
 import type { ExplanationCode } from '../diagnosis.ts'
-import { LOCAL_COSTS, SYSTEMATIC_COSTS } from '../weights.ts'
+import { FORGOTTEN_FIELD_COST, LOCAL_COSTS, SYSTEMATIC_COSTS } from '../weights.ts'
 import { classicWidth, type NumberEncoding, isLength, type GrammarSlot } from './grammar.ts'
 import {
   bytesOfCharacters,
   type Intended,
-  lengthOfBatches,
   longestBareText,
   offBy,
   textOffBy,
   unlessEmpty,
+  wholeBatches,
   wholeText,
   withoutTerminator,
 } from './meant-lengths.ts'
@@ -87,6 +87,15 @@ const zigzag =
 const wrongValue = (code: ExplanationCode, cost: number, scope: Scope, intended: Intended): EncoderMistake =>
   mistake(code, cost, (slot) => scope(slot) && {}, intended)
 
+/** The value shows its own size, so the walk knows the number that was meant. */
+const wrongTagSize = (cost: number): EncoderMistake =>
+  wrongValue(
+    'tag-size',
+    cost,
+    ({ kind }) => kind === 'tag-end',
+    (measured) => measured,
+  )
+
 const wrongUuids = (cost: number): EncoderMistake[] =>
   WRONG_UUID_WIDTHS.map((width) =>
     mistake(
@@ -114,6 +123,9 @@ export const SYSTEMATIC: readonly EncoderMistake[] = [
   mistake('flexible-body', SYSTEMATIC_COSTS.otherEncoding, only(inBody, compact)),
   mistake('flexible-body', SYSTEMATIC_COSTS.otherEncoding, both(only(inBody, compact), addedTags)),
   mistake('flexible-body', SYSTEMATIC_COSTS.otherEncodingInBody, only(inBody, both(compact, addedTags))),
+  mistake('flexible-body', SYSTEMATIC_COSTS.compactInOneKind, only(inBody, only(isString, compact))),
+  mistake('flexible-body', SYSTEMATIC_COSTS.compactInOneKind, only(isString, compact)),
+  mistake('flexible-body', SYSTEMATIC_COSTS.compactInOneKind, only(isArray, compact)),
   mistake('tags-surplus', SYSTEMATIC_COSTS.addedTags, only(inBody, addedTags)),
   mistake('header-little-endian', SYSTEMATIC_COSTS.littleEndianHeader, only(inHeader, littleEndian)),
   mistake(
@@ -141,6 +153,7 @@ export const SYSTEMATIC: readonly EncoderMistake[] = [
     withoutTerminator,
   ),
   ...wrongUuids(SYSTEMATIC_COSTS.uuidForm),
+  wrongTagSize(SYSTEMATIC_COSTS.tagSize),
 ]
 
 const OTHER_LENGTHS: readonly (readonly [cost: number, Partial<NumberEncoding>])[] = [
@@ -170,12 +183,8 @@ const LOCAL: readonly EncoderMistake[] = [
     LOCAL_COSTS.littleEndianApiKey,
     only(({ path }) => path === 'header.apiKey', littleEndian),
   ),
-  mistake(
-    'records-length',
-    LOCAL_COSTS.recordsLength,
-    ({ kind }) => kind === 'records' && {},
-    (_, __, bytes, end) => lengthOfBatches(bytes, end) || NaN,
-  ),
+  wrongValue('records-length', LOCAL_COSTS.recordsLength, ({ kind }) => kind === 'records', wholeBatches),
+  wrongTagSize(LOCAL_COSTS.tagSize),
   mistake(
     'null-marker',
     LOCAL_COSTS.nullMarker,
@@ -235,7 +244,7 @@ const LOCAL: readonly EncoderMistake[] = [
   ),
   ...wrongUuids(LOCAL_COSTS.uuidForm),
   mistake('field-missing', LOCAL_COSTS.omittedValue, omitted(isFixedWidth), (_, { kind, field }) =>
-    kind === 'uuid' ? 0 : Number(field?.default),
+    kind === 'uuid' ? 0 : Number(field?.default ?? 0),
   ),
   mistake('field-missing', LOCAL_COSTS.omittedLength, omitted(isLength), (_, { nullable, field }) =>
     nullable && field?.default === null ? -1 : 0,
@@ -271,4 +280,17 @@ export function repeatedMistakesIn(slot: GrammarSlot): EncoderMistake[] {
     if (local.code === 'length-missing') return repeat(longestBareText)
     return repeat(local.intended && isLength(slot) ? unlessEmpty(local.intended) : local.intended)
   })
+}
+
+const forgottenBySlot = new WeakMap<GrammarSlot, EncoderMistake | undefined>()
+
+/** The mistake of an encoder that still writes an older version in this slot: it never writes the field. */
+export function forgottenFieldIn(slot: GrammarSlot): EncoderMistake | undefined {
+  if (!slot.isOfLaterVersion) return undefined
+  if (!forgottenBySlot.has(slot)) {
+    const missing = mistakesIn(slot).find(({ code }) => code === 'field-missing')
+    const encode: Rule = (other) => other === slot && notWritten(slot)
+    forgottenBySlot.set(slot, missing && mistake(missing.code, FORGOTTEN_FIELD_COST, encode, missing.intended))
+  }
+  return forgottenBySlot.get(slot)
 }

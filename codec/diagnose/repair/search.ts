@@ -2,12 +2,13 @@
 import { type FrameSpec, headerStart } from '../../frame/frame-spec.ts'
 import { hasSwappedSize } from '../identify/possible-specs.ts'
 import { grammarOf, type GrammarSlot, isLength } from './grammar.ts'
-import { type EncoderMistake, mistakesIn, repeatedMistakesIn, SYSTEMATIC } from './mistakes.ts'
+import { type EncoderMistake, forgottenFieldIn, mistakesIn, repeatedMistakesIn, SYSTEMATIC } from './mistakes.ts'
 import { type Correction, type Loop, type WalkContext, Walk } from './walk.ts'
 import {
   MAX_COMMON_COST,
   MAX_COST_AFTER_TEXT,
   MAX_PAIRED_COST,
+  MAX_UNSIZED_COST,
   PAIR_COST,
   PENALTY_MARGIN,
   SPLIT_LENGTH_COST,
@@ -45,13 +46,27 @@ export interface Repairs {
   readonly steps: number
 }
 
-export function searchRepairs(bytes: Uint8Array, spec: FrameSpec, limits: SearchLimits): Repairs {
-  const first = grammarOf(spec)
-  if (!first) return { walks: [], steps: 0 }
-  const search = new Search({ bytes, spec, maxPenalty: limits.maxPenalty, steps: 0 }, first, limits)
+/** The first slot of a grammar, and where the bytes have it. */
+export interface Origin {
+  readonly slot: GrammarSlot | undefined
+  readonly offset: number
+}
+
+export function searchRepairs(
+  bytes: Uint8Array,
+  spec: FrameSpec,
+  limits: SearchLimits,
+  origin: Origin = { slot: grammarOf(spec), offset: headerStart(spec) },
+): Repairs {
+  if (!origin.slot) return { walks: [], steps: 0 }
+  const search = new Search({ bytes, spec, maxPenalty: limits.maxPenalty, steps: 0 }, origin, limits)
   search.trySingles()
   const isExplained = search.complete.some(({ penalty, cost }) => penalty === 0 && cost <= MAX_COMMON_COST)
-  if (limits.maxMistakes > 1 && !isExplained) search.tryPairs()
+  if (limits.maxMistakes > 1 && !isExplained) {
+    // Only a right size tells missing fields from truncation.
+    if (limits.maxCost > MAX_UNSIZED_COST && !search.sound) search.tryForgottenFields()
+    search.tryPairs()
+  }
   return {
     walks: search.complete.sort((a, b) => netScore(b) - netScore(a) || b.corrections!.start - a.corrections!.start),
     sound: search.sound,
@@ -76,10 +91,12 @@ class Search {
   readonly complete: Walk[] = []
   sound: Walk | undefined
   readonly #leads: Lead[] = []
+  /** The walk without a mistake, where it first comes to each slot. */
+  #firstVisits: readonly Walk[] = []
 
   constructor(
     readonly context: WalkContext,
-    readonly first: GrammarSlot,
+    readonly origin: Origin,
     readonly limits: SearchLimits,
   ) {}
 
@@ -87,7 +104,7 @@ class Search {
     const plain = this.#begin([])
     const trail: Walk[] = []
     if (plain.finish(trail)) this.sound = plain
-    const firstVisits = listFirstVisits(trail)
+    const firstVisits = (this.#firstVisits = listFirstVisits(trail))
     // In a sound message, other values in many elements could outscore the true mistake.
     if (!this.sound) this.#tryRepeated(firstVisits)
     for (const mistake of SYSTEMATIC) {
@@ -110,6 +127,17 @@ class Search {
       if (!this.#hasStepsToShare) break
       this.#run(walk)
       walk.cost += costOfSplitLength(walk)
+    }
+  }
+
+  /** Two fields of later versions are missing wherever they occur. The second is one that follows the first. */
+  tryForgottenFields(): void {
+    const fitting = forgetting(this.#firstVisits)
+      .flatMap((first) => forgetting(listFirstVisits(this.#trace(first))))
+      .filter((walk) => walk.systematic[0] !== walk.systematic[1] && this.#hasSteps && walk.advance(PREVIEW_SLOTS))
+    for (const walk of fitting.sort(byPromise)) {
+      walk.cost += PAIR_COST
+      if (this.#hasSteps) this.#run(walk)
     }
   }
 
@@ -142,7 +170,7 @@ class Search {
 
   #begin(systematic: readonly EncoderMistake[]): Walk {
     const cost = systematic.reduce((sum, mistake) => sum + mistake.cost, 0)
-    return new Walk(this.context, systematic, this.first, headerStart(this.context.spec), cost)
+    return new Walk(this.context, systematic, this.origin.slot, this.origin.offset, cost)
   }
 
   #run(walk: Walk): Walk {
@@ -179,6 +207,13 @@ function listFirstVisits(trail: readonly Walk[]): Walk[] {
   return trail.filter(({ slot }) => !seen.has(slot) && seen.add(slot))
 }
 
+/** From each point at a field of a later version, the walk that finds it missing from there on. */
+const forgetting = (points: readonly Walk[]): Walk[] =>
+  points.flatMap((point) => {
+    const mistake = forgottenFieldIn(point.slot!)
+    return mistake ? point.making(mistake) : []
+  })
+
 const mayRepeat = (loop: Loop | undefined): boolean => loop !== undefined && (loop.count > 1 || mayRepeat(loop.outer))
 
 /** The leading zeros of one right length also read as a narrower length of 0, in an element of its own. */
@@ -197,7 +232,9 @@ const byPromise = (a: Walk, b: Walk): number =>
  * Whether the walk really shows a systematic mistake; in a single slot it would be a local one. Integers decode in
  * either byte order, so they count only together with the size, a length or the API.
  */
-function isShownBy({ corrections, context }: Walk, mistake: EncoderMistake): boolean {
+function isShownBy({ corrections, context, systematic }: Walk, mistake: EncoderMistake): boolean {
+  // Each of two forgotten fields is tried from its first place on, and that may be its only one.
+  if (mistake.code === 'field-missing' && systematic.length > 1) return true
   let structural = Number(mistake.code.includes('little-endian') && hasSwappedSize(context.bytes))
   let values = 0
   for (let one = corrections; one; one = one.previous) {

@@ -32,7 +32,7 @@ export interface Correction {
   readonly end: number
   readonly value: number
   readonly written: NumberEncoding
-  /** None for the size of a tagged field, which only follows from other corrections. */
+  /** None for the size of a tagged field, if that only follows from other corrections. */
   readonly mistake: EncoderMistake | undefined
   readonly previous: Correction | undefined
 }
@@ -108,7 +108,7 @@ export class Walk {
     this.context.steps++
     this.slot = slot.next
     if (slot.kind === 'next-element' || slot.kind === 'next-tag') return this.#iterate(slot)
-    if (slot.kind === 'tag-end') return this.#endTag(slot)
+    if (slot.kind === 'tag-end') return this.#endTag(slot, local)
     const { offset: start } = this
     const value = local || this.systematic.length > 0 ? this.#readMistaken(slot, local) : this.#read(slot.encoding)
     return !Number.isNaN(value) && this.#accept(slot, value, start) && this.penalty <= this.context.maxPenalty
@@ -285,13 +285,19 @@ export class Walk {
     return this.offset <= this.context.bytes.length && this.#rate(known ? 0 : -UNKNOWN_TAG_PENALTY)
   }
 
-  /** The size of a tagged field must be that of its value, as it was written or as it is corrected. */
-  #endTag(slot: GrammarSlot): boolean {
+  /** The size of a tagged field is that of its value, as it was written or as it is corrected, or else it is a mistake. */
+  #endTag(slot: GrammarSlot, local: EncoderMistake | undefined): boolean {
     const { loop } = this
     const { sizeAt, start, growth } = loop!.tagged!
     const size = uvarintAt(this.context.bytes, sizeAt)
     const value = this.offset - start + this.growth - growth
+    const fits = size === value || size === this.offset - start
+    const mistake = fits
+      ? undefined
+      : (local ?? this.systematic.find((one) => one.code === 'tag-size' && one.encode(slot)))
+    if (fits ? local : !mistake) return false
     if (size === value) return true
+    this.cost += local?.cost ?? 0
     this.growth += uvarintSize(value) - (start - sizeAt)
     this.corrections = {
       slot,
@@ -300,15 +306,16 @@ export class Walk {
       end: start,
       value,
       written: slot.encoding,
-      mistake: undefined,
+      mistake,
       previous: this.corrections,
     }
-    return size === this.offset - start
+    return true
   }
 
-  /** The default of a missing field is not in the bytes, so repeating it adds no evidence. */
+  /** The default of a missing field is not in the bytes, so repeating it, or adding a second one, adds no evidence. */
   #rateValue(points: number, slot: GrammarSlot, start: number): true {
-    const isRepeatedDefault = this.offset === start && this.corrections!.previous?.slot === slot
+    const isRepeatedDefault =
+      this.offset === start && (this.systematic.length > 1 || this.corrections!.previous?.slot === slot)
     if (!isRepeatedDefault) return this.#rate(points)
     this.defaultsScore += points
     return true

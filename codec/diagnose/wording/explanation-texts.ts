@@ -22,6 +22,7 @@ export const TITLES: Record<ExplanationCode, string> = {
   'other-format': 'Other format',
   'tags-missing': 'Tag buffer missing',
   'tag-count-missing': 'Tagged field count missing',
+  'tag-size': 'Wrong size of a tagged field',
   'tags-surplus': 'Extra zero byte',
   'tags-missing-everywhere': 'Tag buffers missing',
   'no-plus-one': 'Compact length without +1',
@@ -81,6 +82,11 @@ export interface SentenceContext {
 /** The bytes of an unsigned varint as hex. */
 const varintHex = (value: string | number | undefined): string => hexEncode(uvarintBytes(Number(value)), ' ')
 const elements = (facts: ExplanationDetails): string => (facts.of === 'array' ? 'elements' : 'bytes')
+/** A nested format has a version of its own, whatever that of its frame is. */
+const versionOf = ({ within, version }: ExplanationDetails): string => String(within ?? `v${version}`)
+const wholeOf = ({ within }: ExplanationDetails): string => (within === undefined ? 'frame' : 'value')
+const lengths = (facts: ExplanationDetails): string => (facts.of === 'array' ? 'counts' : 'lengths')
+const isOneKind = ({ only }: ExplanationDetails): boolean => only === 'string' || only === 'array'
 
 export const SENTENCES: Record<ExplanationCode, (context: SentenceContext) => Wording> = {
   'header-tags-surplus': ({ facts, at, api, side, apiKey }) =>
@@ -145,6 +151,10 @@ export const SENTENCES: Record<ExplanationCode, (context: SentenceContext) => Wo
     `${where} has ${plural(Number(facts.count), 'tagged field')}, but the count is missing`,
     `Insert ${facts.hex} at ${at}`,
   ],
+  'tag-size': ({ facts, where, at }) => [
+    `The tagged field ${facts.name} has ${plural(Number(facts.length), 'byte')}, but its size, ${where}, is ${facts.stated}. The size counts only the bytes of the value`,
+    `Write ${facts.hex} at ${at}`,
+  ],
   'tags-surplus': ({ where, at }) => [
     `${where} has an extra byte 00, like a tag buffer where none belongs`,
     `Remove the byte at ${at}`,
@@ -170,23 +180,35 @@ export const SENTENCES: Record<ExplanationCode, (context: SentenceContext) => Wo
   'classic-length': ({ facts, where, at }) =>
     `The length of ${where} was written as ${facts.written}, as in non-flexible versions${facts.found === 0 ? ', and its first byte 00 reads as null' : ''}. This version needs a compact length: write ${facts.hex} at ${at}`,
   'compact-length': ({ facts, where, at }) => [
-    `The length of ${where} was written as a compact length, ${facts.was}, but ${where.startsWith('header.') ? 'the client id has an int16 length in every version, so that any broker can parse it' : 'this version is not flexible'}`,
+    `The length of ${where} was written as a compact length, ${facts.was}, but ${where.startsWith('header.') ? 'the client id has an int16 length in every version, so that any broker can parse it' : `${facts.within ?? 'this version'} is not flexible`}`,
     `Write ${facts.right} as ${facts.own} at ${at}`,
   ],
-  'classic-body': ({ facts, where }) => [
-    `Starting with ${where}, the frame has int16 or int32 lengths${facts.tags === 'with' ? '' : ' and no tag buffers'}, but v${facts.version} is flexible`,
-    'Write compact lengths and end every struct with a tag buffer, or use a non-flexible version',
-  ],
-  'flexible-body': ({ facts, where }) => [
-    `Starting with ${where}, the frame has compact lengths${facts.tags === 'with' ? ' and tag buffers' : ''}, but v${facts.version} is not flexible`,
-    'Write int16 and int32 lengths and no tag buffers',
-  ],
+  'classic-body': ({ facts, where }) =>
+    isOneKind(facts)
+      ? [
+          `Starting with ${where}, the ${facts.only}s have ${String(facts.written).slice(3)} ${lengths(facts)}, but ${versionOf(facts)} is flexible`,
+          `Write compact ${lengths(facts)}`,
+        ]
+      : [
+          `Starting with ${where}, the ${wholeOf(facts)} has int16 or int32 lengths${facts.tags === 'with' ? '' : ' and no tag buffers'}, but ${versionOf(facts)} is flexible`,
+          'Write compact lengths and end every struct with a tag buffer, or use a non-flexible version',
+        ],
+  'flexible-body': ({ facts, where }) =>
+    isOneKind(facts)
+      ? [
+          `Starting with ${where}, the ${facts.only}s have compact ${lengths(facts)}, but ${versionOf(facts)} is not flexible`,
+          `Write each as ${facts.own}`,
+        ]
+      : [
+          `Starting with ${where}, the ${wholeOf(facts)} has compact lengths${facts.tags === 'with' ? ' and tag buffers' : ''}, but ${versionOf(facts)} is not flexible`,
+          'Write int16 and int32 lengths and no tag buffers',
+        ],
   'length-form': ({ facts, where, at }) => [
     `The length of ${where} (${facts.length === -1 ? 'null' : facts.length}) was written as ${facts.written}, ${facts.was}, but it must be ${facts.own}${String(facts.written).startsWith(`${facts.own} of`) ? ' without the +1' : ''}`,
     `Write ${facts.hex} at ${at}`,
   ],
   'length-off': ({ facts, where, at }) => [
-    `The length of ${where} is ${facts.stated}, but ${facts.of === 'string' ? 'its text has' : 'the frame fits with'} ${plural(Number(facts.length), 'byte')}. ${whyLengthIsOff(facts)}`,
+    `The length of ${where} is ${facts.stated}, but ${facts.of === 'string' ? 'its text has' : `the ${wholeOf(facts)} fits with`} ${plural(Number(facts.length), 'byte')}. ${whyLengthIsOff(facts)}`,
     writeValue(facts, at),
   ],
   'length-in-characters': ({ facts, where, at }) => [
