@@ -20,6 +20,7 @@ import {
   hexPairs,
   isBroken,
   isMisread,
+  isNested,
   UNRECOGNISED_FORMAT,
   withoutViolations,
   severityOfMismatch,
@@ -67,7 +68,7 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
   const stopsDecoding = problems.some(({ severity }) => isBroken(severity))
   // Such as a wrong length, with which a whole batch only seems partial.
   const isHidden = rootCause && !rootCause.problem && !stopsDecoding && isBroken(diagnosis.severity)
-  const isMistake = rootCause && (stopsDecoding || isHidden)
+  const isMistake = rootCause && (stopsDecoding || isHidden || isNested(rootCause))
   const mistake = isMistake ? withoutEnd(formatRootCause(rootCause, explanations[0]), sentences) : ''
   const label = found.sure && !found.isTextGuessed ? 'Cause' : 'Likely cause'
   const unlessPrinted = (text: string): string => (text === mistake ? '' : `: ${text}`)

@@ -5,10 +5,11 @@ import type { ByteDocument } from '../../document/byte-document.ts'
 import { type Mistake, type ShownBytes, useDocument } from '../../document/shown-bytes.ts'
 import type { DocumentSource } from '../../document/source.ts'
 import { repairedBytes, typedBytes } from '../grid/byte-writer.ts'
-import { type FrameSpec, plural, type ResponseMismatch, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
+import { type FrameSpec, isNested, plural, type ResponseMismatch, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
 import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
 import { diagnoseInWorker } from '../../workers/run-job.ts'
 import { Stopped } from '../../workers/worker-client.ts'
+import { listMistakes } from './mistakes.ts'
 import { useMismatches } from './use-mismatches.ts'
 import {
   describeGuess,
@@ -211,6 +212,25 @@ function withMistakes(verdict: FrameVerdict, isGuess: boolean): FrameVerdict {
   return { ...verdict, mistakes, title: isCounted ? `Malformed: ${plural(mistakes.length, 'mistake')}.` : 'Malformed.' }
 }
 
+/** A mistake inside a nested format is only a warning, but is told and marked like one of the frame. Undefined without one. */
+function withNestedMistakes(
+  verdict: FrameVerdict,
+  { layout }: JudgedState,
+  diagnosis: DiagnosisState['diagnosis'],
+  isGuess: boolean,
+): FrameVerdict | undefined {
+  const { level, explanation } = verdict
+  if (level !== 'warning' || !explanation || !isNested(explanation) || !diagnosis?.causes) return undefined
+  const mistakes = listMistakes(layout, diagnosis.causes, explanation.doubt !== undefined)
+  const title = `Malformed ${explanation.facts.within}.`
+  return {
+    ...verdict,
+    title,
+    note: 'The frame around it is well-formed.',
+    mistakes: isGuess ? mistakes.map(asGuess) : mistakes,
+  }
+}
+
 const isOnlyTruncated = ({ layout: { problems } }: JudgedState): boolean =>
   problems.some(({ severity }) => severity === 'incomplete') && problems.every(({ severity }) => severity !== 'error')
 
@@ -265,7 +285,9 @@ function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
     const isAsPasted = state.bytes === document.original.bytes
     if (lacksEnd && isAsPasted && isOnlyTruncated(state)) return judgeTruncated(state, isGuess === true)
     if (isPending && found.level === 'error' && !found.fix) return SEARCHING
-    const told = withMistakes(found, isGuess === true || caveat !== undefined)
+    const isUnsure = isGuess === true || caveat !== undefined
+    // While a value is typed, its warnings come and go, and causes above the tree would move it.
+    const told = (isAsPasted && withNestedMistakes(found, state, diagnosis, isUnsure)) || withMistakes(found, isUnsure)
     const isNoFrame = startsNoFrame === true && isAsPasted && !told.fix
     return withCaveat(isNoFrame ? { ...told, ...NO_FRAME } : told, caveat)
   }, [
