@@ -262,7 +262,10 @@ function formatSubject({ code, path }: Problem, name: string): string {
 /** The sentences of `formatProblem`, with the remedy apart. */
 export function adviseOnProblem(problem: Problem): Advice {
   const subject = formatSubject(problem, problem.path)
-  const lead = `At 0x${hexDigits(problem.start)}${subject === '' ? ':' : ','} ${subject}`
+  // A stream of another format has no decompressed bytes that an offset could point to.
+  const lead = problem.stream
+    ? `In ${subject}`
+    : `At 0x${hexDigits(problem.start)}${subject === '' ? ':' : ','} ${subject}`
   const { text, remedy } = toAdvice(wordingOf(problem), lead)
   return { text: visibleText(text), remedy: remedy && visibleText(remedy) }
 }

@@ -221,6 +221,26 @@ it('keeps the bytes of records, and does not put a batch where only messages fit
   expect(explain('Fetch', [4, response], [3, request]).text).toContain('the value of Records would be lost in v3')
 })
 
+it.each([
+  ['CreatePartitions', 1, 2, 3, 'another API'],
+  ['DescribeCluster', 0, 1, 1, 'a fix that breaks a rule'],
+  ['JoinGroup', 4, 5, 1, 'a fix that is as likely'],
+])('makes the rewrite of %s v%i to v%i with %i elements the cause, before %s', (name, from, to, count) => {
+  const api = getApi(name)!
+  const [response, request] = [example(api, 'response', from, count), example(api, 'request', to, count)]
+  const alone = diagnose(response.bytes, {
+    format: 'size+header+body',
+    side: 'response',
+    apiKey: api.apiKey,
+    version: to,
+  })
+  const { rootCause, explanations } = withRewrites(alone, request)
+  const expected = rewriteResponse(response, request, to)
+  expect(rootCause?.code).toBe(explanations[0]!.code)
+  const { rewrite, fix = rewrite!.fix } = explanations[0]!
+  expect(spliced(response.bytes, fix.changes)).toEqual('layout' in expected && expected.layout.bytes)
+})
+
 it('leaves a refusal of ApiVersions alone', () => {
   const refusal = { errorCode: 35, apiKeys: [{ apiKey: 18, maxVersion: 2 }] }
   const { explanation } = explain('ApiVersions', [0, refusal], [3, {}])

@@ -1,14 +1,15 @@
 /** Adds to the diagnosis of a response what only its request can tell: the fix for a layout of another version. */
-import { sameBytes, type Splice } from '../../bytes/byte-arrays.ts'
+import { sameBytes, type Splice, spliced } from '../../bytes/byte-arrays.ts'
 import type { Range } from '../../bytes/range.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { decodeAs, decodePlain } from '../../frame/decode.ts'
 import { bareSpec, type FrameSpec, hasHeader, hasSize } from '../../frame/frame-spec.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { secretsIn } from '../../layout/secrets.ts'
-import { expectedVersion, fieldAt, isReadable } from '../../rules/response/check-response.ts'
+import { checkResponse, expectedVersion, fieldAt, isReadable } from '../../rules/response/check-response.ts'
 import { fixOf } from '../cause/change-bytes.ts'
 import { withDoubts } from '../cause/doubts.ts'
+import { consequencesOf, rootCauseOf } from '../cause/root-cause.ts'
 import { tryHypotheses } from '../cause/try-attempts.ts'
 import type { Diagnosis, Explanation, Fix, FixChange } from '../diagnosis.ts'
 import { Probe } from '../hypotheses/probe.ts'
@@ -35,24 +36,49 @@ const isOtherLayout = ({ code, side, apiKey, fix }: Explanation): boolean =>
   side === 'response' && !fix && (code === 'other-version' || (code === 'error-35-v0' && apiKey !== API.ApiVersions))
 
 export function withRewrites(diagnosis: Diagnosis, request: Layout): Diagnosis {
-  const { layout, spec } = diagnosis
+  const { layout, spec, problems } = diagnosis
   const isPair = request.subject.side === 'request' && request.subject.apiKey === spec.apiKey
   if (!isPair || !diagnosis.explanations.some(isOtherLayout)) return diagnosis
-  const explanations = withoutRepeats(diagnosis).map((one) =>
-    isOtherLayout(one) ? { ...one, ...rewriteAs(one, layout, request) } : one,
-  )
-  return { ...diagnosis, explanations: withRivalRewrites(explanations) }
+  // The request settles the API, so "Other API" with that API only repeats "Other version".
+  const distinct = diagnosis.explanations
+    .filter(({ code, apiKey, side }) => code !== 'other-api' || apiKey !== spec.apiKey || side !== spec.side)
+    .map((one) => (isOtherLayout(one) ? { ...one, ...rewriteAs(one, layout, request) } : one))
+  const explanations = withRivalRewrites(weighAgain(rankByRequest(distinct, layout, request), diagnosis))
+  const causes = explanations.filter(({ doubt }) => doubt !== 'cut')
+  const rootCause = rootCauseOf(layout, causes, undefined)
+  const consequences = rootCause && consequencesOf(problems, rootCause, causes[0])
+  return { ...diagnosis, explanations, ...(rootCause && { rootCause, consequences }) }
 }
 
-/** The request settles the API. So the same bytes under the name "Other API" are no rival, and no reason for doubt. */
-function withoutRepeats({ explanations, layout, spec }: Diagnosis): readonly Explanation[] {
-  const [best, ...others] = explanations.filter(
-    ({ code, apiKey, side }) => code !== 'other-api' || apiKey !== spec.apiKey || side !== spec.side,
-  ) as [Explanation, ...Explanation[]]
-  if (!isOtherLayout(best) || best.doubt !== 'others') return [best, ...others]
+/**
+ * Moves behind the other version what the request speaks against: another API, or a fix that breaks more rules. A rewrite
+ * also wins a tie, because it reads the bytes as they are.
+ */
+function rankByRequest(explanations: readonly Explanation[], { bytes }: Layout, request: Layout): Explanation[] {
+  const end = explanations.findIndex(isOtherLayout) + 1
+  const { rewrite, score: ownScore } = explanations[end - 1]!
+  const countMismatches = (fixed: Uint8Array, spec: FrameSpec): number =>
+    checkResponse(decodePlain(fixed, spec), request).length
+  const allowed = rewrite && end > 1 ? countMismatches(rewrite.bytes, rewrite.spec) : Infinity
+  const isRefuted = ({ code, fix, fixedSpec, score }: Explanation): boolean => {
+    if (!fix || !fixedSpec) return code === 'other-api'
+    return (
+      (rewrite !== undefined && score <= ownScore) || countMismatches(spliced(bytes, fix.changes), fixedSpec) > allowed
+    )
+  }
+  const refuted = explanations.slice(0, end).filter(isRefuted)
+  return [...explanations.slice(0, end).filter((one) => !refuted.includes(one)), ...refuted, ...explanations.slice(end)]
+}
+
+/** The doubt of the first explanation, among the rivals that are left. */
+function weighAgain([best, ...others]: readonly Explanation[], { layout, spec }: Diagnosis): readonly Explanation[] {
   const probe = new Probe(layout.bytes, bareSpec(spec), layout, new Meter())
-  const alone = tryHypotheses(probe, [otherVersion]).find(({ version }) => version === best.version)
-  return withDoubts(probe, [alone ?? best, ...others])
+  // That doubt has replaced any that the explanation has by itself.
+  const isDoubtedByRivals = isOtherLayout(best!) && best!.doubt === 'others'
+  const alone = isDoubtedByRivals && tryHypotheses(probe, [otherVersion]).find((one) => one.version === best!.version)
+  if (!alone) return withDoubts(probe, [best!, ...others])
+  const { doubt: _, ...rest } = best!
+  return withDoubts(probe, [{ ...rest, ...alone }, ...others])
 }
 
 /** Versions that fit about equally are one cause, unless they read the bytes as different values. */
