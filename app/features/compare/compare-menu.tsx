@@ -4,7 +4,7 @@ import { changeVersion, exampleFrame, getApi, specLabel, type VersionChange } fr
 import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
 import type { MenuItem } from '../../ui/menu-content.tsx'
 import { say, warn } from '../../ui/messages.ts'
-import { isWholeFrame, type WholeFrame } from '../share/open-exchange.ts'
+import { completeFrame, isOpenable, isWholeFrame, type WholeFrame } from '../share/open-exchange.ts'
 import { COMPARE_HREF, navigate } from '../../routing/router.ts'
 
 /**
@@ -88,9 +88,9 @@ export function useCompareItems(
       label: 'The example',
       onSelect: () => compareWith({ bytes: exampleFrame(api, side, version), spec, formats: NO_FORMATS }),
     })
-    if (api.versions.hi > api.versions.lo)
-      others.push({ label: 'Another version', onSelect: () => compareVersions(frame) })
   }
+  const { lo = 0, hi = 0 } = isOpenable(frame) ? getApi(frame.spec.apiKey!)!.versions : {}
+  if (hi > lo) others.push({ label: 'Another version', onSelect: () => compareVersions(completeFrame(frame)!) })
   const marking = { label: 'Mark this frame', onSelect: mark }
   const submenu = { label: 'Compare with', groups: [{ items: others }, { items: [marking] }] }
   return onlyPeer

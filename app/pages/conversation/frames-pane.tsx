@@ -16,7 +16,7 @@ import { brokerStore } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { type ShownBytes, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { isGuessed } from '../../features/paste/chosen-spec.ts'
-import { isWholeFrame, openDocument, openSentExchange } from '../../features/share/open-exchange.ts'
+import { isOpenable, openDocument, openSentExchange } from '../../features/share/open-exchange.ts'
 import { sendRequest } from '../../features/send/broker-client.ts'
 import { decodeView } from '../../features/share/link.ts'
 import { sourceWithNames } from '../../document/topic-names.ts'
@@ -105,7 +105,7 @@ export function FramesPane({
   )
   useEffect(() => onJudged?.(judged.flatMap((one) => (one.isPending ? [] : one.shown))), [onJudged, judged])
   const { document } = current.shown
-  const canOpen = useDocument(document, isWholeFrame) && !isListed
+  const canOpen = useDocument(document, isOpenable) && !isListed
   const open = (): void => openDocument(document, current.partner)
   const usePageItems = (isPhone: boolean): MenuItem[] => [
     ...(isPhone && canOpen ? [{ label: 'Open in editor', onSelect: open }] : []),
