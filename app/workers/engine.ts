@@ -3,6 +3,7 @@ import {
   formatNumber,
   listSkippedLines,
   recogniseClient,
+  decodeAs,
   diagnose,
   explanationTitle,
   formatCauses,
@@ -37,10 +38,13 @@ import {
   type InputForm,
   type Layout,
   type SchemaSources,
+  withLateRecords,
+  withRewrites,
   ZERO_UUID,
 } from '../../codec/index.ts'
 import { countLines, ItemLister } from './paste-items.ts'
 import {
+  type DiagnosisContext,
   type ExplainedCause,
   type MainProblem,
   type FoundFrame,
@@ -195,9 +199,10 @@ export function namedSpec({ spec, layout: { subject } }: FrameWithRows): FrameSp
 export function diagnoseFrame(
   bytes: Uint8Array,
   spec: Partial<FrameSpec>,
-  expectedCorrelationId?: number,
+  { expectedCorrelationId, request, lateRecords = [] }: DiagnosisContext = {},
 ): WorkerDiagnosis {
-  const whole = diagnose(bytes, { ...spec, expectedCorrelationId })
+  const alone = withLateRecords(diagnose(bytes, { ...spec, expectedCorrelationId }), lateRecords)
+  const whole = request ? withRewrites(alone, decodeAs(request.bytes, request.spec)) : alone
   const { layout: _, ...found } = whole
   const diagnosis = { ...found, remarks: found.remarks.map((remark) => ({ ...remark, text: formatRemark(remark) })) }
   return { ...diagnosis, finding: findMain(diagnosis), causes: listCauses(diagnosis), isMisread: isMisread(whole) }
@@ -215,6 +220,7 @@ const REMARK_TITLES: Partial<Record<WorkerDiagnosis['remarks'][number]['code'], 
   'tag-order': 'The tags are out of order.',
   'many-elements': 'An array is too long for a broker.',
   'many-tags': 'There are too many tagged fields.',
+  'late-records': 'A record is later than maxTimestamp.',
 }
 
 function listCauses({ rootCause, explanations: [best] }: WorkerDiagnosis): ExplainedCause[] | undefined {

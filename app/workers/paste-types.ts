@@ -8,7 +8,9 @@ import type {
   InputProblem,
   ParsedInput,
   Range,
+  FrameSpec,
   KafkaClient,
+  LateRecords,
   Splice,
 } from '../../codec/index.ts'
 
@@ -73,6 +75,15 @@ export interface InputResult {
   readonly explanation?: TextExplanation | undefined
   /** Whether there is a password, a token or a key in it. */
   readonly hasSecrets: boolean
+}
+
+/** What the page knows about a frame besides its bytes. */
+export interface DiagnosisContext {
+  readonly expectedCorrelationId?: number | undefined
+  /** The request of a response. */
+  readonly request?: { readonly bytes: Uint8Array; readonly spec: FrameSpec } | undefined
+  /** Also of the compressed batches that the page has opened. */
+  readonly lateRecords?: readonly LateRecords[] | undefined
 }
 
 /** A diagnosis without its layout, which stays in the worker. */

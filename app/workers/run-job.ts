@@ -3,7 +3,7 @@ import type { Remote } from 'comlink'
 import type { Decompress, FrameSpec, InputForm, Range, SchemaSources } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
 import type { DecompressApi, DecompressedFile } from './decompress-worker.ts'
-import type { InputResult, WorkerDiagnosis } from './paste-types.ts'
+import type { DiagnosisContext, InputResult, WorkerDiagnosis } from './paste-types.ts'
 import type { PasteApi } from './paste-worker.ts'
 import { WorkerClient } from './worker-client.ts'
 
@@ -70,9 +70,9 @@ export const diagnoseInWorker = (
   bytes: Uint8Array,
   spec: Partial<FrameSpec>,
   options: JobOptions,
-  expectedId?: number,
+  context?: DiagnosisContext,
 ): Promise<WorkerDiagnosis> =>
-  loadCode(() => run((api) => api.diagnoseFrame(bytes, spec, expectedId), options), 'The diagnosis')
+  loadCode(() => run((api) => api.diagnoseFrame(bytes, spec, context), options), 'The diagnosis')
 
 const startDecompressor = (): WorkerClient<DecompressApi, number> =>
   new WorkerClient(new Worker(new URL('./decompress-worker.ts', import.meta.url), { type: 'module' }))

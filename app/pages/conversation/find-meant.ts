@@ -14,7 +14,7 @@ export function findMeant(
 ): MeantFrame | undefined {
   // A wrong checksum moves no field.
   if (layout.problems.length > 0 && layout.problems.every(({ code }) => code === 'crc-mismatch')) return undefined
-  const { fix, fixedSpec, problems = [] } = explanation ?? {}
+  const { rewrite, fix = rewrite?.fix, fixedSpec = rewrite?.spec, problems = [] } = explanation ?? {}
   if (!fix || !fixedSpec || !mistakes || problems.length > 0 || mistakes.some(({ hedge }) => hedge)) return undefined
   const fixed = layoutOf({ bytes: spliced(bytes, fix.changes), spec: fixedSpec, formats: NO_FORMATS })
   // A malformed frame masks more than the fixed one would, in case its lengths are wrong.

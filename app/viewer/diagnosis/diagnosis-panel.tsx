@@ -1,8 +1,9 @@
 /** The panel of a frame's diagnosis: its causes, what else a decoder finds, and the other explanations. */
-import type { SyntheticEvent } from 'react'
+import { type SyntheticEvent, useMemo } from 'react'
 import { withRowLabels } from '../../text/row-labels.ts'
 import {
   bareSpec,
+  decodeAs,
   type Explanation,
   explanationTitle,
   findStop,
@@ -25,7 +26,7 @@ import { Phrase } from '../../ui/phrase.tsx'
 import { useFocusAfter } from '../../ui/use-focus-after.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
-import { afterFix, type FrameVerdict, needsCard, type NextStep } from './verdict.ts'
+import { afterFix, fixOf, type FrameVerdict, needsCard, type NextStep } from './verdict.ts'
 import { Causes } from './causes.tsx'
 import { findPath } from './mistakes.ts'
 import { type FrameRemark, listOtherExplanations, listRemarks } from './remarks.ts'
@@ -42,15 +43,24 @@ const MAX_CHANGE_BYTES = 16
 interface FixPreviewProps {
   readonly layout: Layout
   readonly fix: Fix
+  readonly rewrite: Explanation['rewrite']
 }
 
 /** The bytes that a fix would change, old and new, with their offsets and the bytes around them. */
-function FixPreview({ layout, fix }: FixPreviewProps) {
+function FixPreview({ layout, fix, rewrite }: FixPreviewProps) {
   const { bytes } = layout
   const secretsShown = useView((view) => view.secretsShown)
   const secrets = secretsShown ? [] : secretsIn(layout)
   const old = (start: number, end: number): string => hiddenHex(bytes.subarray(start, end), secrets, start)
   const changes = [...fix.changes].sort((a, b) => a.start - b.start)
+  // The fields of a response in another version are misread, so its changes are named after the result.
+  const rewritten = useMemo(() => rewrite && decodeAs(rewrite.bytes, rewrite.spec), [rewrite])
+  const nameChange = (index: number): string => {
+    const { start, bytes: now } = changes[index]!
+    if (!rewritten) return nameAt(layout, start)
+    const growth = changes.slice(0, index).reduce((sum, one) => sum + one.bytes.length - (one.end - one.start), 0)
+    return now.length > 0 ? nameAt(rewritten, start + growth) : ''
+  }
   return (
     <div className="fix">
       <ol>
@@ -67,7 +77,7 @@ function FixPreview({ layout, fix }: FixPreviewProps) {
                 <span>{old(end, Math.min(bytes.length, end + CONTEXT_BYTES))}</span>
               </code>
               <span className="fix-name" translate="no">
-                {nameAt(layout, start)}
+                {nameChange(i)}
               </span>
             </li>
           )
@@ -99,9 +109,13 @@ interface ExplanationItemProps {
   readonly onStep: (next: NextStep) => void
 }
 
+/** In a pair, the fix takes the place of another version: the response would not match its request. */
+const offersAsIs = ({ asIs, rewrite }: Explanation): boolean => asIs && !rewrite
+
 /** One explanation of broken bytes: what it means, and the ways to follow it. */
 function ExplanationItem({ explanation, layout, onStep }: ExplanationItemProps) {
-  const { fix, asIs, problems } = explanation
+  const { asIs, problems } = explanation
+  const fix = fixOf(explanation)
   const sentence = withRowLabels(formatExplanation(explanation))
   const { bytes } = layout
   return (
@@ -116,7 +130,7 @@ function ExplanationItem({ explanation, layout, onStep }: ExplanationItemProps) 
         </Phrase>
       </div>
       <div className="explanation-actions">
-        {asIs && (
+        {offersAsIs(explanation) && (
           <Button variant="line" onClick={() => onStep({ bytes, spec: bareSpec(explanation) })}>
             Decode this way
           </Button>
@@ -127,7 +141,9 @@ function ExplanationItem({ explanation, layout, onStep }: ExplanationItemProps) 
           </Button>
         )}
       </div>
-      <div className="explanation-fix">{fix && <FixPreview layout={layout} fix={fix} />}</div>
+      <div className="explanation-fix">
+        {fix && <FixPreview layout={layout} fix={fix} rewrite={explanation.rewrite} />}
+      </div>
     </li>
   )
 }
@@ -190,13 +206,13 @@ function TakenExplanation({ frame, onStep }: Pick<ExplanationItemProps, 'onStep'
   const { explanation, mistakes = [] } = frame.verdict
   const layout = useDocument(frame.shown.document, (state) => state.layout)
   if (!explanation) return null
-  const { fix, asIs } = explanation
+  const fix = fixOf(explanation)
   // The causes give the new size in words.
   const isTold = ({ start, end }: Range): boolean =>
     (start === 0 && end === 4) || mistakes.some(({ range, replacement }) => replacement && range?.start === start)
   return (
     <>
-      {asIs && !frame.keepsSpec && (
+      {offersAsIs(explanation) && !frame.keepsSpec && (
         <button
           type="button"
           className="diagnosis-as-is"
@@ -208,7 +224,7 @@ function TakenExplanation({ frame, onStep }: Pick<ExplanationItemProps, 'onStep'
       {fix && !fix.changes.every(isTold) && (
         <details onToggle={revealIfOpen}>
           <summary>What the fix changes</summary>
-          <FixPreview layout={layout} fix={fix} />
+          <FixPreview layout={layout} fix={fix} rewrite={explanation.rewrite} />
         </details>
       )}
     </>

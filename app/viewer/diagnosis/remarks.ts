@@ -2,7 +2,7 @@
 import { type Explanation, formatProblem, sameBytes, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
-import { afterFix, describeViolation, type JudgedState, judgeState, listProblems } from './verdict.ts'
+import { afterFix, describeViolation, fixOf, type JudgedState, judgeState, listProblems } from './verdict.ts'
 
 export interface FrameRemark {
   readonly text: string
@@ -43,6 +43,6 @@ export function listRemarks(
 export function listOtherExplanations({ verdict, diagnosis }: JudgedFrame, { bytes }: JudgedState): Explanation[] {
   const { fix, explanation: taken } = verdict
   const hasSameFix = (one: Explanation): boolean =>
-    fix !== undefined && 'bytes' in fix && one.fix !== undefined && sameBytes(afterFix(bytes, one).bytes, fix.bytes)
+    fix !== undefined && 'bytes' in fix && fixOf(one) !== undefined && sameBytes(afterFix(bytes, one).bytes, fix.bytes)
   return diagnosis?.explanations.filter((one) => one !== taken && !hasSameFix(one)) ?? []
 }

@@ -1,15 +1,13 @@
 /** The frames of a pane with their verdicts. A page calls this once, for the pane and the inspector. */
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
+import { type ReactNode, useMemo, useRef, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { type Mistake, type ShownBytes, useDocument } from '../../document/shown-bytes.ts'
 import type { DocumentSource } from '../../document/source.ts'
 import { repairedBytes, typedBytes } from '../grid/byte-writer.ts'
-import { type FrameSpec, isNested, plural, type ResponseMismatch, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
-import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
-import { diagnoseInWorker } from '../../workers/run-job.ts'
-import { Stopped } from '../../workers/worker-client.ts'
+import { isNested, plural, type ResponseMismatch, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
 import { listMistakes } from './mistakes.ts'
+import { type DiagnosisState, listLateRecords, useDiagnosis, useDiagnosisContext } from './use-diagnosis.ts'
 import { useMismatches } from './use-mismatches.ts'
 import {
   describeGuess,
@@ -22,49 +20,6 @@ import {
   type FrameVerdict,
   WELL_FORMED,
 } from './verdict.ts'
-
-interface DiagnosisState {
-  /** Null until the worker has responded. */
-  readonly diagnosis: WorkerDiagnosis | null
-  /** Why the diagnosis failed. */
-  readonly failure: string | null
-}
-
-interface FinishedDiagnosis extends DiagnosisState {
-  readonly bytes: Uint8Array
-  readonly spec: FrameSpec
-}
-
-const NO_DIAGNOSIS: DiagnosisState = { diagnosis: null, failure: null }
-
-/**
- * Diagnoses `bytes` in the worker, decoded with `spec`; pass null to skip it. A running diagnosis is aborted when they
- * change, so an unchanged `spec` has to be the same object.
- */
-function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, expectedCorrelationId?: number): DiagnosisState {
-  const [known, setKnown] = useState<FinishedDiagnosis | null>(null)
-  useEffect(() => {
-    if (bytes === null) return
-    const stop = new AbortController()
-    const report = (state: DiagnosisState): void => {
-      if (!stop.signal.aborted) setKnown({ ...state, bytes, spec })
-    }
-    const request = (): void =>
-      void diagnoseInWorker(bytes, spec, stop, expectedCorrelationId).then(
-        (diagnosis) => report({ diagnosis, failure: null }),
-        (error: unknown) => {
-          if (!(error instanceof Stopped)) report({ diagnosis: null, failure: String(error) })
-        },
-      )
-    // Wait until the page has drawn the bytes, because sending them to the worker copies them.
-    const timer = setTimeout(request)
-    return () => {
-      clearTimeout(timer)
-      stop.abort()
-    }
-  }, [bytes, spec, expectedCorrelationId])
-  return known !== null && known.bytes === bytes && known.spec === spec ? known : NO_DIAGNOSIS
-}
 
 export type ResponseCheck = 'request' | 'itself' | 'none'
 
@@ -249,13 +204,6 @@ function judgeForeign(sentence: string): FrameVerdict {
   return { level: 'error', title: 'This is not Kafka.', fault: { path: '', cause: sentence }, mistakes: [mistake] }
 }
 
-/** The correlation id that a response lacks. It follows the edits of the request. */
-const useExpectedId = ({ shown, partner, expectedCorrelationId }: PaneFrame): number | undefined =>
-  useDocument(partner ?? shown.document, ({ layout }) => {
-    const row = partner && expectedCorrelationId !== undefined ? layout.row('header.correlationId') : -1
-    return row < 0 ? expectedCorrelationId : Number(layout.value(row))
-  })
-
 function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
   const { shown, diagnoses, isGuess, openVersions, foreign, caveat, isStale, findMeant, startsNoFrame, lacksEnd } =
     frame
@@ -266,13 +214,15 @@ function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
     useShallow(({ bytes, spec, layout, opened, newElement }) => {
       const now = { bytes, spec, layout, opened, newElement }
       const isJudged = diagnoses === 'always' || isGuess === true
-      return isUsed && (isJudged || listProblems(now).length > 0 || findValueWarning(now)) ? now : null
+      const isOdd = (): boolean =>
+        listProblems(now).length > 0 || Boolean(findValueWarning(now) ?? listLateRecords(now))
+      return isUsed && (isJudged || isOdd()) ? now : null
     }),
   )
   const ofRules = useDocument(document, useRuleVerdict(isUsed))
   const bytes = foreign === undefined && diagnoses !== 'never' ? (state?.bytes ?? null) : null
-  const expectedId = useExpectedId(frame)
-  const { diagnosis, failure } = useDiagnosis(bytes, state?.spec ?? document.original.spec, expectedId)
+  const context = useDiagnosisContext(frame, state)
+  const { diagnosis, failure } = useDiagnosis(bytes, state?.spec ?? document.original.spec, context)
   const isPending = bytes !== null && diagnosis === null && failure === null
   const verdict = useMemo((): FrameVerdict => {
     if (isStale) return STALE

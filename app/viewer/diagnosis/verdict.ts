@@ -101,11 +101,14 @@ export const findValueWarning = ({ layout }: JudgedState): Problem | undefined =
     ? layout.problems.find((problem) => problem.severity === 'warning' && isValueProblem(problem))
     : undefined
 
-export const afterFix = (bytes: Uint8Array, explanation: Explanation): NextStep => ({
-  bytes: spliced(bytes, explanation.fix ? [explanation.fix] : []),
-  spec: bareSpec(explanation.fixedSpec ?? explanation),
-  splices: explanation.fix?.changes,
-})
+/** The changes that an explanation offers. For a response in another version, they write it in that of its request. */
+export const fixOf = ({ fix, rewrite }: Explanation): Explanation['fix'] => fix ?? rewrite?.fix
+
+export function afterFix(bytes: Uint8Array, explanation: Explanation): NextStep {
+  const fix = fixOf(explanation)
+  const spec = explanation.rewrite?.spec ?? explanation.fixedSpec ?? explanation
+  return { bytes: spliced(bytes, fix ? [fix] : []), spec: bareSpec(spec), splices: fix?.changes }
+}
 
 const judged = new WeakMap<Layout, { readonly opened: unknown; readonly verdict: LayoutVerdict }>()
 
@@ -252,7 +255,7 @@ function judgeDiagnosis(
   // The worker does not look into decompressed batches, and a remark must not hide what is wrong there.
   if (!finding || (worst && !rootCause)) return undefined
   const [best] = explanations
-  const fixable = best?.fix && best.code === rootCause?.code ? best : undefined
+  const fixable = best && fixOf(best) && best.code === rootCause?.code ? best : undefined
   const hasOtherId = worst && diagnosis.remarks.some(({ code }) => code === 'correlation-id')
   const { layout, bytes } = state
   const change = fixable?.fix?.changes.find(({ start }) => start > 0) ?? fixable?.fix?.changes[0]
@@ -285,10 +288,13 @@ function showChange(state: JudgedState, { start, end, bytes }: Splice, secrets: 
 
 function judgeProblem(state: JudgedState, problem: Problem): FrameVerdict {
   const layout = listLayouts(state).find(({ problems }) => problems.includes(problem)) ?? state.layout
+  // A broken stream is in the compressed bytes, not in the batch around them.
+  const stream = problem.code.startsWith('stream-') ? layout.origin : undefined
+  const path = stream ? stream.layout.path(stream.row) : findPath(layout, problem.path, problem.start)
   return {
     level: isBroken(problem.severity) ? 'error' : 'warning',
     title: describeBriefly(layout, problem),
-    fault: { path: findPath(layout, problem.path, problem.start), cause: withRowLabels(formatProblem(problem)) },
+    fault: { path, cause: withRowLabels(formatProblem(problem)) },
   }
 }
 
@@ -349,7 +355,8 @@ const TITLES: Partial<Record<ProblemCode, string>> = {
   'needs-api': 'Choose the API of this response.',
 }
 
-export function describeBriefly(layout: Layout, { code, path, severity }: Problem): string {
+export function describeBriefly(layout: Layout, { code, path, severity, stream }: Problem): string {
+  if (stream) return `The records are not in Kafka's ${stream.codec} format.`
   const row = path === '' ? -1 : layout.row(path)
   // An invalid length has no row, so name the field that it belongs to instead of just "length".
   const field = code === 'record-length' ? path : path.replace(/\.length$/, '')

@@ -1,0 +1,87 @@
+/** The worker's diagnosis of a pane's frame, with what its request and its open batches add. */
+import { useEffect, useMemo, useState } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import { findLateRecords, type FrameSpec, isBroken, type LateRecords, type Layout } from '../../../codec/index.ts'
+import { listLayouts } from '../../document/schema-store.ts'
+import { useDocument } from '../../document/shown-bytes.ts'
+import type { DiagnosisContext, WorkerDiagnosis } from '../../workers/paste-types.ts'
+import { diagnoseInWorker } from '../../workers/run-job.ts'
+import { Stopped } from '../../workers/worker-client.ts'
+import type { PaneFrame } from './use-verdicts.ts'
+import type { JudgedState } from './verdict.ts'
+
+export interface DiagnosisState {
+  /** Null until the worker has responded. */
+  readonly diagnosis: WorkerDiagnosis | null
+  /** Why the diagnosis failed. */
+  readonly failure: string | null
+}
+
+interface FinishedDiagnosis extends DiagnosisState {
+  readonly bytes: Uint8Array
+  readonly spec: FrameSpec
+  readonly request: DiagnosisContext['request']
+}
+
+const NO_DIAGNOSIS: DiagnosisState = { diagnosis: null, failure: null }
+
+/**
+ * Diagnoses `bytes` in the worker, decoded with `spec`; pass null to skip it. A running diagnosis is aborted when they
+ * change, so an unchanged `spec` or `context` has to be the same object.
+ */
+export function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, context: DiagnosisContext): DiagnosisState {
+  const [known, setKnown] = useState<FinishedDiagnosis | null>(null)
+  useEffect(() => {
+    if (bytes === null) return
+    const stop = new AbortController()
+    const report = (state: DiagnosisState): void => {
+      if (!stop.signal.aborted) setKnown({ ...state, bytes, spec, request: context.request })
+    }
+    const request = (): void =>
+      void diagnoseInWorker(bytes, spec, stop, context).then(
+        (diagnosis) => report({ diagnosis, failure: null }),
+        (error: unknown) => {
+          if (!(error instanceof Stopped)) report({ diagnosis: null, failure: String(error) })
+        },
+      )
+    // Wait until the page has drawn the bytes, because sending them to the worker copies them.
+    const timer = setTimeout(request)
+    return () => {
+      clearTimeout(timer)
+      stop.abort()
+    }
+  }, [bytes, spec, context])
+  const isCurrent = known?.bytes === bytes && known.spec === spec && known.request === context.request
+  return isCurrent ? known : NO_DIAGNOSIS
+}
+
+const lateByLayout = new WeakMap<Layout, { readonly opened: unknown; readonly found: readonly LateRecords[] }>()
+
+/** Searched once for each state. Undefined if there are none. */
+export function listLateRecords(state: JudgedState): readonly LateRecords[] | undefined {
+  const { layout, opened } = state
+  const known = lateByLayout.get(layout)
+  const found = known?.opened === opened ? known.found : findLateRecords(layout, listLayouts(state).slice(1))
+  lateByLayout.set(layout, { opened, found })
+  return found.length > 0 ? found : undefined
+}
+
+/** It follows the edits of the request. `state` is null while the frame needs no diagnosis. */
+export function useDiagnosisContext(frame: PaneFrame, state: JudgedState | null): DiagnosisContext {
+  const { shown, partner, getCheck } = frame
+  const other = partner ?? shown.document
+  const expectedCorrelationId = useDocument(other, ({ layout }) => {
+    const row = partner && frame.expectedCorrelationId !== undefined ? layout.row('header.correlationId') : -1
+    return row < 0 ? frame.expectedCorrelationId : Number(layout.value(row))
+  })
+  const isMalformedResponse =
+    state?.spec.side === 'response' && state.layout.problems.some(({ severity }) => isBroken(severity))
+  // A fix must not copy values from a sample that merely stands beside the response.
+  const hasOwnRequest = (): boolean => partner !== undefined && (getCheck?.() ?? 'request') === 'request'
+  const request = useDocument(
+    other,
+    useShallow(({ bytes, spec }) => (isMalformedResponse && hasOwnRequest() ? { bytes, spec } : undefined)),
+  )
+  const lateRecords = state ? listLateRecords(state) : undefined
+  return useMemo(() => ({ expectedCorrelationId, request, lateRecords }), [expectedCorrelationId, request, lateRecords])
+}
