@@ -188,11 +188,13 @@ const SENTENCES: Record<RemarkCode, string> = {
     "maxTimestamp is not set (-1), although the records have timestamps. Apache Kafka's brokers set it when they append a produced batch, but other implementations may rely on it",
 }
 
-/** One sentence or two with the offset and the path. */
-export function formatRemark({ code, offset, path, expected, late }: Remark): string {
-  const sentence = SENTENCES[code].replace('$', late ? formatExactDuration(BigInt(late.by))! : '')
-  const value =
-    expected === undefined ? '' : late ? ` The latest record has ${expected}.` : ` It should be ${expected}.`
-  const places = late && late.batches > 1 ? ` This occurs in ${formatCount(late.batches, 'batch', 'batches')}.` : ''
-  return `At 0x${hexDigits(offset)}, ${path === '' ? '' : `${path}: `}${sentence}.${value}${places}`
+function describeRemark(code: RemarkCode, expected: number | undefined, late: Remark['late']): string {
+  if (!late) return `${SENTENCES[code]}${expected === undefined ? '' : `. It should be ${expected}`}.`
+  const latest = expected === undefined ? '' : ` The latest record has ${expected}.`
+  const places = late.batches > 1 ? ` This occurs in ${formatCount(late.batches, 'batch', 'batches')}.` : ''
+  return `${SENTENCES[code].replace('$', formatExactDuration(BigInt(late.by))!)}.${latest}${places}`
 }
+
+/** One sentence or two with the offset and the path. */
+export const formatRemark = ({ code, offset, path, expected, late }: Remark): string =>
+  `At 0x${hexDigits(offset)}, ${path === '' ? '' : `${path}: `}${describeRemark(code, expected, late)}`
