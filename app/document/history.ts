@@ -34,6 +34,8 @@ export interface UndoHistory {
   endRun(): void
   /** Sets a checkpoint. The returned function removes the steps that `document` has made since. */
   mark(document: Undoable): () => void
+  /** Until the returned function is called, undo and redo pass over the steps of all other documents. */
+  restrictTo(documents: readonly Undoable[]): () => void
   /** Makes one step of all that `change` records. */
   group(change: () => void): void
   /** Goes back one step. Returns false without a step. */
@@ -52,8 +54,12 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
   let future: UndoStep[] = []
   let run: { readonly document: Undoable<UndoState>; readonly key: string; time: number } | undefined
   let grouped: UndoStep | undefined
+  let scope: readonly Undoable<UndoState>[] | undefined
 
-  const updateStore = (): void => store.setState({ canUndo: past.length > 0, canRedo: future.length > 0 })
+  const findNext = (stack: readonly UndoStep[]): number =>
+    stack.findLastIndex((step) => [...step.keys()].every((document) => scope?.includes(document) ?? true))
+
+  const updateStore = (): void => store.setState({ canUndo: findNext(past) >= 0, canRedo: findNext(future) >= 0 })
 
   const push = (step: UndoStep): void => {
     past.push(step)
@@ -64,8 +70,9 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
 
   const go = (from: UndoStep[], to: UndoStep[]): boolean => {
     run = undefined
-    const step = from.pop()
-    if (step === undefined) return false
+    const next = findNext(from)
+    if (next < 0) return false
+    const step = from.splice(next, 1)[0]!
     to.push(new Map([...step.keys()].map((document) => [document, document.source()])))
     for (const [document, source] of step) document.restore(source)
     updateStore()
@@ -112,6 +119,14 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
         past = past.filter((step, i) => i < first || !step.has(document))
         if (past.length === first) future = ahead
         run = undefined
+        updateStore()
+      }
+    },
+    restrictTo(documents) {
+      scope = documents
+      updateStore()
+      return () => {
+        scope = undefined
         updateStore()
       }
     },

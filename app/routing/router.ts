@@ -35,8 +35,10 @@ export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', DocumentSource>
   readonly otherSide?: readonly DocumentSource[]
   /** For a comparison: whether its boxes are open although it has both frames. */
   readonly showsInputs?: true
-  /** For the paste page: whether the paste store has its input. Otherwise it starts empty. */
-  readonly hasPaste?: true
+  /** For the paste page: a `Paste` that is being read already. Its class is in a layer above. */
+  readonly paste?: object
+  /** For the paste page: whether the user was typing in another page's box, and so continues in this page's. */
+  readonly isTyping?: boolean
   /** For the capture page: the files that were just dropped or chosen. */
   readonly files?: readonly File[]
 }

@@ -8,7 +8,8 @@ import { App } from '../app.tsx'
 import { selectionStore } from '../document/selection.ts'
 import { PAGES } from '../page-table.tsx'
 import { resetHistoryWrites } from '../routing/browser-history.ts'
-import { pasteStore } from '../features/paste/paste-store.ts'
+import { activate, activePaste } from '../features/paste/active-paste.ts'
+import { Paste } from '../features/paste/paste.ts'
 import { beginVisits, editedDocuments, absoluteUrl } from '../routing/router.ts'
 import { discardInput } from '../ui/input-buffer.ts'
 import { ContextMenu, MenuContent } from '../ui/menu.tsx'
@@ -50,8 +51,11 @@ function reset(): void {
   selectionStore.getState().clear()
   viewStore.setState(viewStore.getInitialState(), true)
   messageStore.setState(messageStore.getInitialState(), true)
-  pasteStore.setState(pasteStore.getInitialState(), true)
+  activate(new Paste())
 }
+
+/** The paste of the decode page. */
+export const shownPaste = (): Paste => activePaste.getState().paste!
 
 /** The pane of a side. */
 export const pane = (side: Side): HTMLElement => find(`.pane[data-side="${side}"]`)

@@ -21,7 +21,6 @@ import { Stopped } from '../../workers/worker-client.ts'
 import { keyLogStore } from '../conversation/conversation-store.ts'
 import type { openFiles } from '../conversation/open-files.ts'
 import { acceptSchemaFiles } from '../schemas/accept-schema-files.ts'
-import type { PasteState } from './paste-store.ts'
 import { CHANGED_FILE, createStandIn, isInFolder, isReadError, isStandIn } from '../../workers/unreadable-file.ts'
 
 /** Larger files are refused, except those that are streamed as conversations. */
@@ -34,16 +33,17 @@ const LINE_BASED =
   /"(?:requestHeader|hex|payload)"\s*:|RequestHeader\(|^\s+0x0000: |\b(?:read|write|recv|send)\w*\(\d+[,<]|(?:^00 ?00 ?[\da-f]{2} ?[\da-f]{2}[\da-f ]+\r?\n){16}/im
 const TOOL_OUTPUT = /^\{"topic":|ConsumerRecord\(topic|^(?:CreateTime|LogAppendTime|Partition|Offset):\d+\t/m
 
-interface FileTarget extends Pick<PasteState, 'setText' | 'setFile'> {
-  /** A binary file up to this size is put into the box as hex. A larger one goes to `setFile`. */
+interface FileTarget {
+  readonly accept: (input: string | File) => void
+  /** A binary file up to this size is put into the box as hex. A larger one stays a file. */
   readonly maxAsText: number
 }
 
 /** Its name says what it is. Looking into thousands of them would take many seconds. */
 const isInLogDirectory = ({ name }: File): boolean => name.includes('/') && storedKind(name) !== undefined
 
-/** Opens each file according to its kind. Resolves to whether the content went into the paste box. */
-export async function acceptFiles(from: readonly File[], open: typeof openFiles, box: FileTarget): Promise<boolean> {
+/** Opens each file according to its kind. */
+export async function acceptFiles(from: readonly File[], open: typeof openFiles, box: FileTarget): Promise<void> {
   try {
     const files: File[] = []
     for (const file of from.filter((one) => !isInLogDirectory(one)))
@@ -61,12 +61,10 @@ export async function acceptFiles(from: readonly File[], open: typeof openFiles,
     if (!isSchemaFolder || (await Promise.all(rest.map(isConversation))).includes(true))
       return await openOrPaste(rest, open, box)
     if (rest.length > 0) say(`Added the schemas, and skipped ${plural(rest.length, 'other file')}`)
-    return false
   } catch (error) {
     if (isReadError(error)) warn(`${from[0]!.name}: ${CHANGED_FILE}.`)
     else if (error instanceof InputError || error instanceof DOMException) warn(`${from[0]!.name}: ${error.message}`)
     else if (!(error instanceof Stopped)) throw error
-    return false
   }
 }
 
@@ -89,33 +87,24 @@ async function acceptKeyLog(file: File): Promise<boolean> {
 async function openOrPaste(
   files: readonly File[],
   open: typeof openFiles,
-  { setText, setFile, maxAsText }: FileTarget,
-): Promise<boolean> {
+  { accept, maxAsText }: FileTarget,
+): Promise<void> {
   const [file] = files
-  if (!file) return false
-  if (files.every(({ size }) => size === 0)) {
-    warn(`${file.name} is empty.`)
-    return false
-  }
+  if (!file) return
+  if (files.every(({ size }) => size === 0)) return warn(`${file.name} is empty.`)
   if (files.length > 1 || isStandIn(file) || (await isConversation(file))) {
     viewStore.getState().openDialog(null)
     // The reader reports a file that cannot be read.
     const text = await readHead(file).then(textInBytes, () => undefined)
-    open(files, TOOL_OUTPUT.test(text ?? '') ? 'records' : undefined)
-    return false
+    return open(files, TOOL_OUTPUT.test(text ?? '') ? 'records' : undefined)
   }
-  if (file.size > MAX_FILE_BYTES) {
-    warn(`${file.name} is larger than 64 MiB, the limit for this kind of file.`)
-    return false
-  }
+  if (file.size > MAX_FILE_BYTES) return warn(`${file.name} is larger than 64 MiB, the limit for this kind of file.`)
   const { text, chunks } = await openContent(readWhole(file), (note) => warn(`${file.name}: ${note}`))
   if (text) {
     let all = ''
     for await (const part of text) all += part
-    setText(all, true)
-  } else if (file.size <= maxAsText) setText(hexText(await readAllBytes(chunks)), true)
-  else setFile(file)
-  return true
+    accept(all)
+  } else accept(file.size <= maxAsText ? hexText(await readAllBytes(chunks)) : file)
 }
 
 async function* readWhole(file: File): AsyncGenerator<Uint8Array> {

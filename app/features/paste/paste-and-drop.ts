@@ -6,8 +6,7 @@ import { onPagePaste } from '../../ui/page-paste.ts'
 import { captureConversation } from '../conversation/conversation-store.ts'
 import { warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
-import { openPaste } from './show-paste-box.ts'
-import { pasteStore } from './paste-store.ts'
+import { openPaste } from './active-paste.ts'
 import { acceptInput } from './accept-input.ts'
 import { listFolders } from './dropped-folders.ts'
 
@@ -73,12 +72,9 @@ export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => 
 /** Opens text or files as a new paste. On the paste page, a file replaces the text. */
 export async function acceptAndShow(from: string | readonly File[]): Promise<void> {
   const { openFiles } = pageCommands()
-  if (typeof from !== 'string' && openFiles) {
-    openFiles(from)
-    return
-  }
-  if (!(await acceptInput(from))) return
-  viewStore.getState().openDialog(null)
-  pasteStore.setState({ found: null })
-  openPaste()
+  if (typeof from !== 'string' && openFiles) return openFiles(from)
+  await acceptInput(from, (input) => {
+    viewStore.getState().openDialog(null)
+    openPaste(input)
+  })
 }

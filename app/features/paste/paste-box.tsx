@@ -3,12 +3,12 @@ import { type ClipboardEvent, useLayoutEffect, useRef } from 'react'
 import { looksLikeSchema } from '../../../codec/index.ts'
 import { FileButton } from '../../ui/file-button.tsx'
 import { loadPage } from '../../routing/router.ts'
-import { pasteStore } from './paste-store.ts'
+import { openPaste } from './active-paste.ts'
 import { PASTE_SAMPLES } from './sample-texts.ts'
 import { loadSample } from './samples.ts'
-import { openPaste, PASTE_FIELD } from './show-paste-box.ts'
+import { PASTE_FIELD } from './show-paste-box.ts'
 import { acceptAndShow } from './paste-and-drop.ts'
-import { acceptInput } from './accept-input.ts'
+import { acceptSchema } from './accept-input.ts'
 import './paste-box.css'
 
 /**
@@ -26,7 +26,7 @@ export const PASTE_FIELD_PROPS = {
     if (!looksLikeSchema(pasted)) return
     event.preventDefault()
     event.stopPropagation()
-    void acceptInput(pasted)
+    void acceptSchema(pasted)
   },
 } as const
 
@@ -76,7 +76,5 @@ async function handOver(box: HTMLTextAreaElement | null, isTyping: boolean): Pro
   if (!box.isConnected || !box.value.trim()) return
   const text = box.value
   box.value = ''
-  pasteStore.getState().setText(text, true)
-  pasteStore.setState({ found: null, isTyping })
-  openPaste()
+  openPaste(text, isTyping)
 }

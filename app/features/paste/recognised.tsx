@@ -23,7 +23,7 @@ import {
 } from '../../../codec/index.ts'
 import { Button } from '../../ui/button.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
-import { usePaste } from './paste-store.ts'
+import { usePaste, usePasteState } from './paste.ts'
 import { Choice } from './spec-choice.tsx'
 import { PASTE_FIELD } from './show-paste-box.ts'
 import { type InputResult, type RecognisedInput } from '../../workers/paste-types.ts'
@@ -37,9 +37,9 @@ const MAX_LISTED_HOLES = 3
 
 /** Progress, errors, and remarks on the bytes of the text while some are shown. */
 export function InputNotes({ showsBytes }: { readonly showsBytes: boolean }) {
-  const status = usePaste((state) => state.status)
-  const failure = usePaste((state) => state.failure)
-  const found = usePaste((state) => state.found)
+  const status = usePasteState((state) => state.status)
+  const failure = usePasteState((state) => state.failure)
+  const found = usePasteState((state) => state.found)
   if (status === 'failed') return <p className="error-note">{failure}</p>
   if (status === 'stopped') return <p>Decoding was cancelled. Edit the text to start again.</p>
   return (
@@ -68,8 +68,8 @@ export function lacksBytes({ parsed, frames, refused, explanation }: InputResult
 }
 
 function Progress() {
-  const step = usePaste((state) => state.step)
-  const cancel = usePaste((state) => state.cancel)
+  const step = usePasteState((state) => state.step)
+  const paste = usePaste()
   const [isSlow, setSlow] = useState(false)
   useEffect(() => {
     const timer = setTimeout(() => setSlow(true), PROGRESS_DELAY_MS)
@@ -80,7 +80,7 @@ function Progress() {
     <div className="paste-wait">
       <progress aria-label="Decoding the text" />
       {/* Before the step, whose text changes and would move it. */}
-      <Button variant="line" onClick={cancel}>
+      <Button variant="line" onClick={() => paste.cancel()}>
         Cancel
       </Button>
       <Phrase>{step}</Phrase>
@@ -104,7 +104,7 @@ interface FormChoiceProps {
 
 /** The choice of input format. Other formats that fit come first in the list. */
 export function FormChoice({ parsed, onChoose }: FormChoiceProps) {
-  const form = usePaste((state) => state.form)
+  const form = usePasteState((state) => state.form)
   const forms = listInputForms()
   const labelOf = (wanted: InputForm | undefined): string =>
     forms.find((one) => one.form === wanted)?.label ?? 'Not detected'

@@ -1,6 +1,6 @@
 /** Opens a sample text, with its schema. */
 import { loadSchemaLibrary } from '../schemas/start-schemas.ts'
-import { pasteStore } from './paste-store.ts'
+import { activePaste } from './active-paste.ts'
 import { PASTE_SAMPLES, type PasteSample } from './sample-texts.ts'
 
 /** A text that still starts with this much of a sample is that sample. */
@@ -14,7 +14,7 @@ export async function loadSample({ text, schema }: PasteSample): Promise<string>
   if (!schema) return text
   const library = await loadSchemaLibrary()
   await library.borrow({ files: [schema], bindings: [], origin: 'sample' })
-  const stop = pasteStore.subscribe((now, before) => {
+  const stop = activePaste.subscribe((now, before) => {
     if (now.text === before.text || now.text.startsWith(text.slice(0, SAMPLE_PREFIX_LENGTH))) return
     stop()
     if (library.originOf(schema.name) === 'sample') void library.returnBorrowed()

@@ -13,6 +13,3 @@ export function showPasteBox(): void {
   if (field) field.focus()
   else bufferKeys(loadPage('paste').then(() => navigate(PASTE_HREF)))
 }
-
-/** Goes to the paste page with what the paste store holds. */
-export const openPaste = (): void => navigate(PASTE_HREF, { hasPaste: true })

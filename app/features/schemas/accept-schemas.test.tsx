@@ -8,7 +8,7 @@ import { linkSchemas } from '../../document/schema-link.ts'
 import { schemaStore } from '../../document/schema-store.ts'
 import { renderApp } from '../../testing/render-app.tsx'
 import { messageStore } from '../../ui/messages.ts'
-import { acceptInput } from '../paste/accept-input.ts'
+import { acceptAndShow } from '../paste/paste-and-drop.ts'
 import { loadSchemaLibrary } from './start-schemas.ts'
 
 const FOLDER = 'codec/testdata/values/faults'
@@ -34,7 +34,7 @@ async function open() {
 }
 
 const drop = (files: Readonly<Record<string, string>>) =>
-  act(() => acceptInput(Object.entries(files).map(([name, text]) => new File([text], name))))
+  act(() => acceptAndShow(Object.entries(files).map(([name, text]) => new File([text], name))))
 
 const readFolder = (folder: string): Record<string, string> =>
   Object.fromEntries(

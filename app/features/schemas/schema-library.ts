@@ -8,7 +8,7 @@ import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { fetchFromCli } from '../conversation/tap-token.ts'
-import { pasteStore } from '../paste/paste-store.ts'
+import { activePaste } from '../paste/active-paste.ts'
 import { decodeFragment } from '../../document/link-fragment.ts'
 import { areGivenFor, markGivenFor } from './given-for-paste.ts'
 import {
@@ -27,7 +27,7 @@ let own = readSchemaSet('localStorage')
 let borrowed = { ...readSchemaSet('sessionStorage') }
 let compiling = Promise.resolve()
 
-pasteStore.subscribe((now, before) => {
+activePaste.subscribe((now, before) => {
   if (now.text !== before.text && areGivenFor(now.text) !== areGivenFor(before.text)) void compile()
 })
 
@@ -50,7 +50,7 @@ export function compile(): Promise<void> {
     const sources = {
       files,
       bindings: [...own.bindings, ...borrowed.bindings],
-      areRemembered: borrowed.files.length === 0 && !areGivenFor(pasteStore.getState().text),
+      areRemembered: borrowed.files.length === 0 && !areGivenFor(activePaste.getState().text),
     }
     if (files.length + schemaStore.getState().sources.files.length === 0) return
     schemaStore.setState({ sources, schemas: await loadCode(() => loadSchemas(sources), 'The schema reader') })
@@ -102,7 +102,7 @@ export async function addFiles(added: readonly SchemaFile[]): Promise<Displaced>
   let folder = 'earlier'
   for (let n = 2; [...own.files, ...added].some(({ name }) => topOf(name) === folder); n++) folder = `earlier-${n}`
   const move = (name: string): string => (tops.has(topOf(name)) ? `${folder}/${name}` : name)
-  markGivenFor(pasteStore.getState().text)
+  markGivenFor(activePaste.getState().text)
   await change((set) => {
     const rename = set === own ? move : (name: string) => name
     const others = set.files

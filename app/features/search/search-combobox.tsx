@@ -10,7 +10,7 @@ import { Phrase } from '../../ui/phrase.tsx'
 import { navigate } from '../../routing/router.ts'
 import { translateMode } from '../../text/translate-mode.ts'
 import { acceptInput } from '../paste/accept-input.ts'
-import { openPaste } from '../paste/show-paste-box.ts'
+import { openPaste } from '../paste/active-paste.ts'
 import { KIND_HEADINGS, searchAll, type SearchMatch } from './search-all.ts'
 import { loadSearchIndex, type SearchIndex } from './search-index.ts'
 
@@ -60,7 +60,7 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
       if (!selectedItem) return
       setText('')
       field()?.blur()
-      if (selectedItem.kind === 'message') void acceptInput(text).then(openPaste)
+      if (selectedItem.kind === 'message') void acceptInput(text, openPaste)
       else navigate(selectedItem.href)
     },
   })

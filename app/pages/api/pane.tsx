@@ -8,8 +8,8 @@ import { NO_FORMATS, sourceOfResponse } from '../../document/source.ts'
 import { isWholeFrame, openExchange } from '../../features/share/open-exchange.ts'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { useIsBoth } from '../../features/pane/pane-view.ts'
-import { pasteStore } from '../../features/paste/paste-store.ts'
-import { openPaste } from '../../features/paste/show-paste-box.ts'
+import { Paste } from '../../features/paste/paste.ts'
+import { navigate, PASTE_HREF } from '../../routing/router.ts'
 import { sendRequest } from '../../features/send/broker-client.ts'
 import { ResponseOrigin } from '../../features/send/response-origin.tsx'
 import {
@@ -67,8 +67,9 @@ function followStep(next: NextStep, exchange: EditorExchange, side: Side): void 
   const frame = { ...next, formats: NO_FORMATS }
   if (!isWholeFrame(frame)) {
     const found = { start: 0, chunk: 0, sure: true, worst: 'none', hasSecrets: false } as const
-    pasteStore.getState().show({ ...found, candidates: [], holes: [], leftOut: [], ...next })
-    openPaste()
+    const paste = new Paste()
+    paste.restoreFrame({ ...found, candidates: [], holes: [], leftOut: [], ...next })
+    navigate(PASTE_HREF, { paste })
   } else if (frame.spec.apiKey !== exchange.api.apiKey || frame.spec.side !== side) openExchange(frame)
   else if (frame.spec.version === exchange.version()) exchange[side].replace({ bytes: next.bytes })
   else exchange.replace(side, { bytes: next.bytes }, frame.spec.version)

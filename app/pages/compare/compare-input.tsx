@@ -92,8 +92,7 @@ export function CompareInput({ ref, comparison, slot, conversation }: CompareInp
     conversation.open(chosen, { filter: '', selected: null })
     conversation.watchOverview(true)
   }
-  const accept: InputHandle['accept'] = (input) =>
-    void acceptInput(input, openCapture, { setText: change, setFile: change })
+  const accept: InputHandle['accept'] = (input) => void acceptInput(input, change, openCapture)
   // A file, a capture or a large frame fills a side without any text.
   const isEmpty = draft ? typeof draft.input === 'string' && draft.input.trim() === '' : !frame && !capture
   useImperativeHandle(ref, () => ({ isEmpty, accept }))

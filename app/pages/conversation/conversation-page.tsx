@@ -6,7 +6,8 @@ import { useEffect, useState } from 'react'
 import { CapturePage } from './capture/capture-page.tsx'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { storedDocuments } from '../../features/recent/site-storage.ts'
-import { pasteStore } from '../../features/paste/paste-store.ts'
+import { startPaste } from '../../features/paste/active-paste.ts'
+import { Paste } from '../../features/paste/paste.ts'
 import { acceptInput } from '../../features/paste/accept-input.ts'
 import type { Visit } from '../../routing/router.ts'
 import { rememberFiles } from '../../features/conversation/stored-files.ts'
@@ -32,18 +33,23 @@ async function openServedFiles(visit: Visit, signal: AbortSignal): Promise<Serve
   const { document } = visit
   const known = opened.get(document)
   if (known) return { kind: known, visit }
-  const isPaste = await acceptInput(await fetchFiles(signal), (files) => {
-    rememberFiles(document, files)
-    opened.set(document, 'capture')
-  })
+  const paste = new Paste()
+  await acceptInput(
+    await fetchFiles(signal),
+    (input) => startPaste(input, paste),
+    (files) => {
+      rememberFiles(document, files)
+      opened.set(document, 'capture')
+    },
+  )
   if (opened.has(document)) return { kind: 'capture', visit }
-  if (!isPaste) throw new Error(NO_FILE)
-  await pasteStore.getState().settled()
+  if (paste.state.status === 'empty') throw new Error(NO_FILE)
+  await paste.settled()
   // A reload restores the stored document with its edits. A dump with secrets is never stored, so it starts anew.
   const isReturn = visit.isReturn && (await storedDocuments.read(document)) !== undefined
   signal.throwIfAborted()
   opened.set(document, 'paste')
-  return { kind: 'paste', visit: { ...visit, isReturn, handover: { hasPaste: true } } }
+  return { kind: 'paste', visit: { ...visit, isReturn, handover: isReturn ? {} : { paste } } }
 }
 
 export default function ConversationPage(props: { readonly visit: Visit }) {

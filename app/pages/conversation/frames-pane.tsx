@@ -185,7 +185,7 @@ function usePaneFrame(
       expectedCorrelationId: frame.expectedCorrelationId,
       isStale,
       findMeant: isListed ? undefined : (state, verdict) => findMeant(state, verdict, secretsShown),
-      startsNoFrame: !isListed && startsNoFrame(frame),
+      startsNoFrame: !isListed && startsNoFrame(frame, shown.document),
       lacksEnd: !isListed && isAsFound && lacksEnd(frame),
       lacksRecords: frame.leftOut.length > 0,
       isGuess: isGuessed(spec, frame),

@@ -2,9 +2,8 @@
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, it, onTestFinished } from 'vitest'
 import { hexEncode, utf8Encode } from '../../../codec/index.ts'
-import { pasteStore } from '../../features/paste/paste-store.ts'
 import { addFiles, borrow, chooseSchema, removeFiles } from '../../features/schemas/schema-library.ts'
-import { renderApp } from '../../testing/render-app.tsx'
+import { shownPaste, renderApp } from '../../testing/render-app.tsx'
 
 const expectVerdict = (text: string): Promise<void> =>
   waitFor(() => expect(screen.getByRole('group', { name: 'Verdict' }).textContent).toContain(text))
@@ -72,9 +71,9 @@ it('says where a schema fails that was added for the value, but does not blame t
   await screen.findByRole('group', { name: 'Missing schema' })
   await act(() => addFiles([TIDE]))
   await expectVerdict('does not fit its schema')
-  act(() => pasteStore.getState().setText(PROTOBUF_VALUE.replace('16', '17')))
+  act(() => shownPaste().change({ input: PROTOBUF_VALUE.replace('16', '17') }))
   await waitFor(() => expect(document.body.textContent).toContain('No schema for id 23. None of your schemas fits.'))
-  act(() => pasteStore.getState().setText(PROTOBUF_VALUE))
+  act(() => shownPaste().change({ input: PROTOBUF_VALUE }))
   await expectVerdict('does not fit its schema')
 })
 

@@ -84,7 +84,7 @@ function MissingFile() {
       <FileButton
         variant={folder === undefined ? 'solid' : 'line'}
         label="The file of this link"
-        onFiles={(files) => void acceptInput(files).then((isPaste) => isPaste && openFiles(files))}
+        onFiles={(files) => void acceptInput(files, () => openFiles(files))}
       >
         {folder === undefined ? 'Choose the file' : 'Choose single files instead'}
       </FileButton>

@@ -7,6 +7,7 @@ import {
   narrowFilter,
   formatDuration,
   OUTCOME_LABELS,
+  sameBytes,
   specLabel,
   visibleText,
 } from '../../../../codec/index.ts'
@@ -23,7 +24,7 @@ import { usePageCommands } from '../../../routing/page-commands.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { revealRecord } from '../../../viewer/values/reveal-record.ts'
 import type { ReadExchange } from '../../../workers/conversation/types.ts'
-import { documentOf, shareHistory } from '../frame-documents.ts'
+import { useDocumentOf } from '../frame-documents.ts'
 import { FramesPane } from '../frames-pane.tsx'
 
 const SPLIT = { name: 'exchange-sides', label: 'Width of the request' }
@@ -46,11 +47,15 @@ interface ExchangeViewProps {
 }
 
 /** Finds where an exchange opens: at the requested field, at its error, or on the more informative side. */
-function findStart({ request, response, row }: ReadExchange, field: OpenConversation['field']) {
+function findStart(
+  { request, response, row }: ReadExchange,
+  field: OpenConversation['field'],
+  shown: readonly ShownBytes[],
+) {
   const isResponse = field?.isResponse ?? (row.errors.length > 0 || request?.spec.apiKey !== API.Produce)
   const frame = isResponse ? (response ?? request) : (request ?? response)
   if (!frame) return undefined
-  const document = documentOf(frame)
+  const { document } = shown.at(frame === request ? 0 : -1)!
   const { layout } = document.store.getState()
   const error = row.errors.length === 0 ? -1 : findField(layout, /errorcode$/i, (code) => code !== 0)
   // Compressed records have no rows until their batch is opened, so check the batch's path.
@@ -81,6 +86,7 @@ function useCurrentFrame(start: ReturnType<typeof findStart>, count: number) {
 
 export function ExchangeView({ exchange, storesEdits, onBack, heading }: ExchangeViewProps) {
   const conversation = useConversation()
+  const documentOf = useDocumentOf()
   const { request, response, topicNames } = exchange
   const frames = useMemo(() => [request, response].filter((frame) => frame !== undefined), [request, response])
   const shown = useMemo(() => {
@@ -90,19 +96,21 @@ export function ExchangeView({ exchange, storesEdits, onBack, heading }: Exchang
         ? undefined
         : () => conversation.filter(narrowFilter(conversation.store.getState().filter, term))
     }
-    shareHistory(frames, createHistory())
+    const history = createHistory()
     return frames.map((frame): ShownBytes => ({
-      document: documentOf(frame),
+      document: documentOf(frame, history),
       title: specLabel(frame.spec),
       topicNames,
       filterBy,
     }))
-  }, [conversation, frames, topicNames])
+  }, [conversation, documentOf, frames, topicNames])
+  // The history of a paste also has its text and its other frames, which are not in sight.
+  useLayoutEffect(() => shown[0]?.document.history.restrictTo(shown.map(({ document }) => document)), [shown])
   const field = useConversationState((open) => open.field)
   const path = field?.path === undefined ? heading?.path : undefined
   const start = useMemo(
-    () => findStart(exchange, path === undefined ? field : { isResponse: false, path }),
-    [exchange, field, path],
+    () => findStart(exchange, path === undefined ? field : { isResponse: false, path }, shown),
+    [exchange, field, path, shown],
   )
   const [current, onCurrent] = useCurrentFrame(start, frames.length)
   useLayoutEffect(() => {
@@ -154,7 +162,8 @@ function ExchangeHead({ exchange, storesEdits, shown, current, onBack, heading }
   const { document } = shown[current]!
   const open = (): void => openDocument(document, shown[1 - current]?.document)
   const canOpen = useDocument(document, isWholeFrame)
-  const isEdited = useDocument(document, ({ bytes }) => bytes !== document.original.bytes)
+  const listed = (current === 0 ? (request ?? response) : response)!.bytes
+  const isEdited = useDocument(document, ({ bytes }) => bytes !== listed && !sameBytes(bytes, listed))
   const noun = heading?.noun ?? 'exchange'
   return (
     <header className="exchange-head">

@@ -27,11 +27,7 @@ function EncryptedNote({ count }: { readonly count: number }) {
         No key for {formatCount(count, 'TLS connection')}. Drop a key log (SSLKEYLOGFILE) here to decrypt. Keys stay in
         this tab and are never stored.
       </Phrase>
-      <FileButton
-        variant="line"
-        label="TLS key log"
-        onFiles={(files) => void acceptInput(files, refuse, { setText: refuse, setFile: refuse })}
-      >
+      <FileButton variant="line" label="TLS key log" onFiles={(files) => void acceptInput(files, refuse, refuse)}>
         Add key log
       </FileButton>
     </p>

@@ -15,7 +15,7 @@ import { StateView } from '../../../features/state/state-view.tsx'
 import { useMaxCells, useOpenedFold, useStateQuery } from '../../../features/state/use-state-query.ts'
 import { StepArrows, StepFrame } from '../../../features/story/step-parts.tsx'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
-import { documentOf } from '../frame-documents.ts'
+import { captureDocuments } from '../frame-documents.ts'
 import { contextParts, proofParts } from './proof-parts.ts'
 
 interface FindingStepProps {
@@ -119,7 +119,7 @@ function ProofBytes({ frame, paths, party, onOpenFrame }: ProofBytesProps) {
   }, [conversation, frame])
   const key = paths.join('\n')
   const parts = useMemo(() => {
-    const layout = found && documentOf(found).store.getState().layout
+    const layout = found && captureDocuments.of(found).store.getState().layout
     const outlined = layout ? proofParts(layout, key.split('\n')) : []
     return { outlined, context: layout ? contextParts(layout, outlined) : [] }
   }, [found, key])
@@ -130,7 +130,7 @@ function ProofBytes({ frame, paths, party, onOpenFrame }: ProofBytesProps) {
     <StepFrame
       title={title}
       party={party}
-      document={documentOf(found)}
+      document={captureDocuments.of(found)}
       {...parts}
       link={(selected) => (
         <button type="button" className="finding-link" onClick={() => onOpenFrame(frame, selected ?? paths[0])}>

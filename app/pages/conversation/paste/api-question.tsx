@@ -2,17 +2,17 @@
 import { type KeyboardEvent, useId, useRef, useState } from 'react'
 import { apiName } from '../../../../codec/index.ts'
 import { ApiOptions, useChoices } from '../../../features/paste/spec-choice.tsx'
+import { usePaste } from '../../../features/paste/paste.ts'
 import { Button } from '../../../ui/button.tsx'
 import { useFocusAfter } from '../../../ui/use-focus-after.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
-import { documentOf } from '../frame-documents.ts'
 import './api-question.css'
 
 /** The keys that open a closed list, or leave it. All others can move through it. */
 const OPENING_KEYS = [' ', 'Enter', 'F4', 'Tab']
 
 export function ApiQuestion({ frame }: { readonly frame: FoundFrame }) {
-  const { chosen, choose, isPending } = useChoices(documentOf(frame), frame)
+  const { chosen, choose, isPending } = useChoices(usePaste().documents.of(frame), frame)
   const { apiKey, ...others } = chosen
   const heading = useId()
   // A closed list changes with each arrow key or letter. That only browses, until Enter.

@@ -16,10 +16,10 @@ import {
 import { isGuessed } from '../../../features/paste/chosen-spec.ts'
 import { foreignProtocolName } from '../../../text/foreign-protocol.ts'
 import { isTruncated } from '../../../viewer/diagnosis/mistakes.ts'
-import { countRecords, type FoundFrame, type InputResult, type PasteItem } from '../../../workers/paste-types.ts'
-import { lacksEnd, withEdits, layoutNow } from '../frame-documents.ts'
+import { countRecords, type FoundFrame, type PasteItem } from '../../../workers/paste-types.ts'
+import { lacksEnd } from '../frame-documents.ts'
 import { formOf, nameForm, nameRecords, nameSpec } from './describe-paste.ts'
-import type { ShownText } from './shown-text.ts'
+import type { ShownText } from '../../../features/paste/shown-text.ts'
 
 interface ItemWords {
   readonly name: string
@@ -54,13 +54,17 @@ function describeError({ index, ranges: [range] }: PasteItem, { found, text, mov
   }
 }
 
-function describeRecords({ index, count }: PasteItem, { found }: ShownText): ItemWords {
+function describeRecords({ index, count }: PasteItem, shown: ShownText): ItemWords {
+  const { found, documents } = shown
   const frames = found!.frames.slice(index, index + count)
   const [first] = frames as [FoundFrame]
   const records = countRecords(frames)
   const hasOneForm = frames.every((frame) => formOf(found!, frame) === formOf(found!, first))
-  const origin = hasOneForm ? describeOrigin(found!, first) : 'in several forms'
-  const notes = [!first.sure && 'best guess', frames.some((frame) => withEdits(frame) !== frame) && 'edited since']
+  const origin = hasOneForm ? describeOrigin(shown, first) : 'in several forms'
+  const notes = [
+    !first.sure && 'best guess',
+    frames.some((frame) => documents.withEdits(frame) !== frame) && 'edited since',
+  ]
   if (records === 1 && !first.printed) return { name: 'Key or value', notes, origin }
   if (records === 1 && !found!.hasSecrets)
     return { name: 'Record', about: summarisePrinted(first.printed!.record), notes, origin }
@@ -71,12 +75,13 @@ function describeRecords({ index, count }: PasteItem, { found }: ShownText): Ite
 const nameErrors = (errors: readonly ReportedError[]): string =>
   [...new Set(errors.map(({ code }) => code))].map(errorName).join(', ')
 
-function describeFrame({ index, partner = index }: PasteItem, { found, linesOf }: ShownText): ItemWords {
+function describeFrame({ index, partner = index }: PasteItem, shown: ShownText): ItemWords {
+  const { found, documents, linesOf } = shown
   const { frames, items } = found!
   const frame = frames[index]!
-  const { spec, worst } = withEdits(frame)
+  const { spec, worst } = documents.withEdits(frame)
   const isAsFound = spec === frame.spec
-  const origin = describeOrigin(found!, frame)
+  const origin = describeOrigin(shown, frame)
   if (frame.foreign && isAsFound)
     return { name: foreignProtocolName(frame.foreign).replace(/^an? /, ''), error: 'not Kafka', origin }
   const name = nameSpec(spec)
@@ -86,7 +91,7 @@ function describeFrame({ index, partner = index }: PasteItem, { found, linesOf }
     isGuessed(spec, frame) && (isAsFound && frame.openVersions ? `fits ${frame.openVersions}` : 'best guess'),
     request?.ranges[0] && `answers line ${linesOf(request.ranges[0])[0]}`,
   ]
-  const layout = layoutNow(frame)
+  const layout = documents.layoutOf(frame)
   // The values of a malformed frame can be misread.
   if (isBroken(worst)) {
     const lacksOnlyEnd = worst === 'incomplete' && (lacksEnd(frame) || isTruncated(layout))
@@ -94,7 +99,7 @@ function describeFrame({ index, partner = index }: PasteItem, { found, linesOf }
   }
   const { names, errors } = outlineFrame(layout)
   const [violation] = hasHeader(spec) ? judgeLayout(layout, [], spec).violations : []
-  const [mismatch] = request ? checkResponse(layout, layoutNow(frames[partner]!)) : []
+  const [mismatch] = request ? checkResponse(layout, documents.layoutOf(frames[partner]!)) : []
   return {
     name,
     about: formatNames(names),
@@ -106,12 +111,12 @@ function describeFrame({ index, partner = index }: PasteItem, { found, linesOf }
   }
 }
 
-function describeOrigin(found: InputResult, frame: FoundFrame): string {
-  const form = formOf(found, frame)
+function describeOrigin({ found, documents }: ShownText, frame: FoundFrame): string {
+  const form = formOf(found!, frame)
   if (form === 'request-log') return 'from a request log'
-  if (form === 'message-log') return found.client ? `logged by ${CLIENT_LABELS[found.client]}` : 'from a log'
+  if (form === 'message-log') return found!.client ? `logged by ${CLIENT_LABELS[found!.client]}` : 'from a log'
   if (form === 'java-record') return 'printed by Java'
   if (frame.printed) return `from ${nameForm(form)}`
-  const size = formatCount(withEdits(frame).bytes.length, 'byte')
+  const size = formatCount(documents.bytesOf(frame).length, 'byte')
   return form === 'binary' ? size : `${size} of ${nameForm(form)}`
 }

@@ -13,13 +13,14 @@ import {
   specTitle,
   UNRECOGNISED_FORMAT,
 } from '../../../../codec/index.ts'
+import type { ByteDocument } from '../../../document/byte-document.ts'
 import { type ChosenSpec, isGuessed } from '../../../features/paste/chosen-spec.ts'
-import type { Pasted } from '../../../features/paste/paste-store.ts'
+import type { FrameDocuments } from '../../../features/paste/frame-documents.ts'
+import type { Paste, Pasted } from '../../../features/paste/paste.ts'
 import { lacksBytes } from '../../../features/paste/recognised.tsx'
 import { asPartOfSentence } from '../../../viewer/diagnosis/verdict.ts'
 import { countRecords, type FoundFrame, type InputResult } from '../../../workers/paste-types.ts'
-import { bytesNow, documentOf, startsNoFrame } from '../frame-documents.ts'
-import { showText } from './shown-text.ts'
+import { startsNoFrame } from '../frame-documents.ts'
 
 /** Whether a request and its response are all that was found. */
 export const isPair = ({ items }: InputResult): boolean => items.length === 2 && items[0]!.partner !== undefined
@@ -51,11 +52,11 @@ export function describeErrorSource(client: KafkaClient | null, isChosen: boolea
 }
 
 /** `Produce request v9`, `Metadata v4 request and response` or `2 frames and 1 error message`. */
-export function nameFound(found: InputResult): string {
+export function nameFound(found: InputResult, documents: FrameDocuments): string {
   const { frames, items, explanation } = found
   const [first] = frames
-  if (isPair(found)) return namePair(frames)
-  if (first && !first.printed && frames.length === 1 && !explanation) return nameFrame(first)
+  if (isPair(found)) return namePair(frames, documents)
+  if (first && !first.printed && frames.length === 1 && !explanation) return nameFrame(first, documents.of(first))
   const runs = items.filter(({ kind }) => kind === 'records')
   const frameCount = items.filter(({ kind }) => kind === 'frame').length
   const errorCount = explanation ? explanation.answers.length + explanation.omitted : 0
@@ -68,8 +69,8 @@ export function nameFound(found: InputResult): string {
 }
 
 /** An edit or a choice can give one side another API or version. */
-function namePair(frames: readonly FoundFrame[]): string {
-  const titles = frames.map((frame) => specTitle(documentOf(frame).source().spec))
+function namePair(frames: readonly FoundFrame[], documents: FrameDocuments): string {
+  const titles = frames.map((frame) => specTitle(documents.of(frame).source().spec))
   const isAsFound = frames.every(({ spec }, i) => specTitle(spec) === titles[i])
   const [request, response] = titles as [string, string]
   return `${request} request and ${isAsFound || request === response ? '' : `${response} `}response`
@@ -81,11 +82,11 @@ export function nameRecords(frames: readonly FoundFrame[]): string {
   return isCountKnown ? formatCount(countRecords(frames), 'record') : `${formatNumber(frames.length)} keys or values`
 }
 
-function nameFrame(selected: FoundFrame): string {
-  const { spec, bytes } = documentOf(selected).store.getState()
+function nameFrame(selected: FoundFrame, document: ByteDocument): string {
+  const { spec, bytes } = document.store.getState()
   const isAsFound = sameSpec(spec, selected.spec)
   if (isAsFound && selected.foreign) return 'Not Kafka'
-  if (spec.format === UNRECOGNISED_FORMAT || startsNoFrame(selected)) return 'Not recognised'
+  if (spec.format === UNRECOGNISED_FORMAT || startsNoFrame(selected, document)) return 'Not recognised'
   const { chosen }: ChosenSpec = spec
   if (isAsFound && selected.openVersions && chosen?.version === undefined)
     return `${nameSpec({ ...spec, version: undefined })} ${selected.openVersions}`
@@ -102,14 +103,14 @@ export function nameSpec(spec: FrameSpec): string {
 }
 
 /** `245 bytes, from hex on lines 2 to 9`, or `from 4 of 6 lines`. */
-export function describeSource(pasted: Pasted, isChosen: boolean): string {
+export function describeSource(paste: Paste, pasted: Pasted, isChosen: boolean): string {
   const found = pasted.found!
   const { frames } = found
   const isOneFrame = frames.length === 1 && !frames[0]!.printed && !hasList(found)
   const isGuess = frames.some(({ isTextGuessed }) => isTextGuessed) && !isChosen && !found.explanation
   return [
-    isOneFrame && describeLength(frames[0]!),
-    pasted.text !== '' && `${isGuess ? 'probably ' : ''}from ${nameSource(pasted, found)}`,
+    isOneFrame && describeLength(paste.documents.of(frames[0]!).source()),
+    pasted.text !== '' && `${isGuess ? 'probably ' : ''}from ${nameSource(paste, pasted, found)}`,
     isChosen && 'as you chose',
   ]
     .filter(Boolean)
@@ -117,18 +118,17 @@ export function describeSource(pasted: Pasted, isChosen: boolean): string {
 }
 
 /** A message is well-formed without its size, but cannot be sent so. */
-const describeLength = (frame: FoundFrame): string =>
-  formatCount(bytesNow(frame).length, 'byte') +
-  (documentOf(frame).store.getState().spec.format === 'header+body' ? ' without a size prefix' : '')
+const describeLength = ({ bytes, spec }: Pick<FoundFrame, 'bytes' | 'spec'>): string =>
+  formatCount(bytes.length, 'byte') + (spec.format === 'header+body' ? ' without a size prefix' : '')
 
-function nameSource(pasted: Pasted, found: InputResult): string {
+function nameSource(paste: Paste, pasted: Pasted, found: InputResult): string {
   if (pasted.part) return 'your selection'
   const { count = 0, unread = 0 } = found.lines ?? {}
   if (hasList(found) && unread > 0) return `${formatNumber(count - unread)} of ${formatCount(count, 'line')}`
   if (found.explanation) return formatCount(count, 'line')
   const [start, end] = [found.items[0]?.ranges[0]?.start, found.items.at(-1)?.ranges[0]?.end]
   if (count < 2 || start === undefined || end === undefined) return nameForms(found)
-  const [first, last] = showText(pasted).linesOf({ start, end })
+  const [first, last] = paste.showText(pasted).linesOf({ start, end })
   if (first === last) return `${nameForms(found)} on line ${first}`
   return `${nameForms(found)} on lines ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`
 }

@@ -2,17 +2,13 @@
 import { flushSync } from 'react-dom'
 import { hexText, looksLikeSchema, type Range } from '../../../../codec/index.ts'
 import { acceptInput, MAX_HEX_TEXT_BYTES, withLineFeeds } from '../../../features/paste/accept-input.ts'
-import { pasteStore } from '../../../features/paste/paste-store.ts'
+import type { Paste } from '../../../features/paste/paste.ts'
 import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
 import { findChange, isRetyped } from '../../../features/paste/text-change.ts'
 import { bufferKeys } from '../../../ui/input-buffer.ts'
 import { viewStore } from '../../../ui/view-store.ts'
 import type { PasteItem } from '../../../workers/paste-types.ts'
 import { holdsFrame } from '../../../workers/run-job.ts'
-import { bytesNow } from '../frame-documents.ts'
-import { commitText } from './live-paste.ts'
-import { recordText, undoPaste } from './paste-history.ts'
-import { showText } from './shown-text.ts'
 
 /** The hex of the shortest frame. Less is a part of what is there. */
 const MIN_ADDED_LENGTH = 16
@@ -32,8 +28,8 @@ function onOwnLine(text: string, at: number, added: string): string {
 }
 
 /** Whether an insertion would split a line, or a dump or literal of several lines. */
-function isInsideItem(at: number): boolean {
-  const { text, found, move } = showText(pasteStore.getState())
+function isInsideItem(paste: Paste, at: number): boolean {
+  const { text, found, move } = paste.showText()
   const { startsLine, endsLine } = findLineEnds(text, at)
   if (!startsLine && !endsLine) return true
   const isSplit = ({ start, end }: Range): boolean => start < at && at < end
@@ -46,30 +42,31 @@ function isInsideItem(at: number): boolean {
  * Places what is pasted at the box's caret. A click into a frame is a look at it, so a whole frame that is pasted there goes
  * to the end of the text. Returns false to leave the insertion to the browser.
  */
-export function placePaste(box: HTMLTextAreaElement, added: string): boolean {
+export function placePaste(paste: Paste, box: HTMLTextAreaElement, added: string): boolean {
   if (box.selectionStart < box.selectionEnd || added.trim().length < MIN_ADDED_LENGTH) return false
   const atCaret = (): string => onOwnLine(box.value, box.selectionStart, added)
   const place = (isNewFrame: boolean): void => {
     if (!box.isConnected) return
-    if (isNewFrame) appendLines(added)
-    else insertText(atCaret(), box.selectionStart)
+    if (isNewFrame) appendLines(paste, added)
+    else insertText(paste, atCaret(), box.selectionStart)
   }
-  if (isInsideItem(box.selectionStart)) bufferKeys(holdsFrame(added).then(place, () => place(false)))
+  if (isInsideItem(paste, box.selectionStart)) bufferKeys(holdsFrame(added).then(place, () => place(false)))
   else if (atCaret() === added) return false
   else place(false)
   return true
 }
 
 /** Reads the box's new text. `replaced` is what an insertion has replaced of the old one. */
-export function changeText(text: string, replaced?: Range): void {
-  const before = showText(pasteStore.getState()).text
-  commitText(isRetyped(before, text))
-  const { setText, addText } = pasteStore.getState()
-  if (!replaced) return setText(text, before.trim() === '')
+export function changeText(paste: Paste, text: string, replaced?: Range): void {
+  const before = paste.showText().text
+  paste.change({ input: text, pasted: findPasted(before, text, replaced), isKeystroke: isRetyped(before, text) })
+}
+
+function findPasted(before: string, text: string, replaced: Range | undefined): Range | 'all' | undefined {
+  if (!replaced) return before.trim() === '' ? 'all' : undefined
+  if (before.slice(replaced.start, replaced.end).trim() === before.trim()) return 'all'
   const added = { start: replaced.start, end: replaced.end + text.length - before.length }
-  if (before.slice(replaced.start, replaced.end).trim() === before.trim()) setText(text, true)
-  else if (text.slice(added.start, added.end).trim().length >= MIN_ADDED_LENGTH) addText(text, added)
-  else setText(text)
+  return text.slice(added.start, added.end).trim().length >= MIN_ADDED_LENGTH ? added : undefined
 }
 
 /** Makes a change, and leaves the caret in the box after what it has changed. */
@@ -84,57 +81,65 @@ function changeBox(change: () => void, caret?: number): void {
   box.focus()
 }
 
-export const undoInBox = (isRedo: boolean): void => changeBox(() => undoPaste(isRedo))
+/** The browser's own history of a text box is not used: it breaks when a script writes into the box. */
+export const undoInBox = ({ history }: Paste, isRedo: boolean): void => changeBox(isRedo ? history.redo : history.undo)
 
-function insertText(added: string, start: number): void {
-  const paste = pasteStore.getState()
-  const { text } = showText(paste)
-  const range = { start, end: start + added.length }
-  recordText()
-  changeBox(() => paste.addText(text.slice(0, start) + added + text.slice(start), range), range.end)
+/** A step can remove or hide the row or the frame that has the focus, which then goes to the text. Returns a cleanup function. */
+export function keepFocusThroughSteps({ history }: Paste): () => void {
+  return history.store.subscribe(({ canRedo }, before) => {
+    const focused = document.activeElement
+    if (!canRedo && !before.canRedo) return
+    requestAnimationFrame(() => {
+      const isRemoved = focused?.isConnected === false && document.activeElement === document.body
+      // Safari has `checkVisibility` only from 17.4 on.
+      const isHidden =
+        focused &&
+        'checkVisibility' in focused &&
+        focused.isConnected &&
+        !focused.checkVisibility({ visibilityProperty: true })
+      if (isRemoved || isHidden) document.getElementById(PASTE_FIELD)?.focus({ preventScroll: true })
+    })
+  })
 }
 
-export function appendLines(lines: string): void {
-  const { text } = showText(pasteStore.getState())
-  insertText((text.endsWith('\n') ? '' : '\n') + lines, text.length)
+function insertText(paste: Paste, added: string, start: number): void {
+  const { text } = paste.showText()
+  const pasted = { start, end: start + added.length }
+  changeBox(() => paste.change({ input: text.slice(0, start) + added + text.slice(start), pasted }), pasted.end)
+}
+
+export function appendLines(paste: Paste, lines: string): void {
+  const { text } = paste.showText()
+  insertText(paste, (text.endsWith('\n') ? '' : '\n') + lines, text.length)
 }
 
 /** Opens files. One that holds bytes or a text replaces the box's text, as a step that can be undone. */
-export function replaceByFiles(files: readonly File[]): void {
-  const { setText, setFile } = pasteStore.getState()
-  const replace = (input: string | File): void => {
+export function replaceByFiles(paste: Paste, files: readonly File[]): void {
+  void acceptInput(files, (input) => {
     viewStore.getState().openDialog(null)
-    recordText()
-    if (typeof input === 'string') setText(input, true)
-    else setFile(input)
-  }
-  void acceptInput(files, undefined, { setText: replace, setFile: replace })
+    paste.change({ input, pasted: 'all' })
+  })
 }
 
 /** Adds what was pasted outside the box to its end. Returns false for a schema, or if the text holds nothing to add to. */
-export function appendText(pasted: string): boolean {
-  const { text, found } = showText(pasteStore.getState())
+export function appendText(paste: Paste, pasted: string): boolean {
+  const { text, found } = paste.showText()
   if (text.trim() === '' || found?.items.length === 0 || looksLikeSchema(pasted)) return false
-  appendLines(withLineFeeds(pasted))
+  appendLines(paste, withLineFeeds(pasted))
   return true
 }
 
 const isError = ({ kind }: PasteItem): boolean => kind === 'error'
 
 /** Writes each frame with its edits as a line of hex. The lines of error messages stay, and other lines become comments. */
-export function writeFramesAsHex(): void {
-  const paste = pasteStore.getState()
-  const { text, found, linesOf } = showText(paste)
+export function writeFramesAsHex(paste: Paste): void {
+  const { text, found, linesOf } = paste.showText()
   if (!found) return
-  recordText()
-  const frames = found.frames.map(bytesNow)
-  if (frames.reduce((sum, { length }) => sum + length, 0) > MAX_HEX_TEXT_BYTES)
-    return paste.setFile(
-      new File(
-        frames.map((bytes) => new Uint8Array(bytes)),
-        'Edited bytes',
-      ),
-    )
+  const frames = found.frames.map(paste.documents.bytesOf)
+  if (frames.reduce((sum, { length }) => sum + length, 0) > MAX_HEX_TEXT_BYTES) {
+    const parts = frames.map((bytes) => new Uint8Array(bytes))
+    return paste.change({ input: new File(parts, 'Edited bytes'), pasted: 'all' })
+  }
   const lines = text.split('\n')
   const written = lines.map((line) => (/\w/.test(line) ? [line.replace(/^(?!\s*#)/, '# ')] : []))
   const [errors, withBytes] = [found.items.filter(isError), found.items.filter((item) => !isError(item))]
@@ -149,6 +154,5 @@ export function writeFramesAsHex(): void {
     const hex = frames.slice(index, index + count).map((bytes) => hexText(bytes))
     written[range ? linesOf(range)[0] - 1 : 0]!.push(hex.join('\n'))
   }
-  pasteStore.setState({ form: null, part: null })
-  paste.setText(written.flat().join('\n'))
+  paste.change({ input: written.flat().join('\n'), form: null, part: null })
 }

@@ -1,14 +1,14 @@
 /** The list of all that was found in a paste. Its rows show the frames with their edits. */
 import { useMemo, useState } from 'react'
 import { formatNumber, visibleText } from '../../../../codec/index.ts'
-import { type Pasted, pasteStore } from '../../../features/paste/paste-store.ts'
+import { type Pasted, usePaste, usePasteState } from '../../../features/paste/paste.ts'
+import type { ShownText } from '../../../features/paste/shown-text.ts'
 import { Icon } from '../../../ui/icons.tsx'
 import { Phrase } from '../../../ui/phrase.tsx'
 import { NARROW, useMedia } from '../../../ui/use-media.ts'
 import { VirtualList } from '../../../ui/virtual-list.tsx'
 import type { PasteItem } from '../../../workers/paste-types.ts'
 import { describeItem } from './describe-item.ts'
-import { type ShownText, showText, useFrameEdits } from './shown-text.ts'
 import './item-list.css'
 
 const ROW_HEIGHT = { wide: 32, narrow: 48 }
@@ -21,7 +21,8 @@ const focusSelection = (): void =>
   document.querySelector<HTMLElement>('.record-table, .pane.is-current .tree, .error-answer h2')?.focus()
 
 export function ItemList({ shown, selected }: { readonly shown: Pasted; readonly selected: PasteItem }) {
-  useFrameEdits()
+  const paste = usePaste()
+  usePasteState(({ revision }) => revision)
   const { items } = shown.found!
   const height = useMedia(NARROW) ? ROW_HEIGHT.narrow : ROW_HEIGHT.wide
   const [top, setTop] = useState(0)
@@ -29,7 +30,6 @@ export function ItemList({ shown, selected }: { readonly shown: Pasted; readonly
   const wanted = useMemo(() => ({ row: current }), [current])
   const from = Math.max(0, Math.min(top, items.length) - OVERSCAN_ROWS)
   const drawn = items.slice(from, top + 2 * OVERSCAN_ROWS)
-  const { selectItem } = pasteStore.getState()
   return (
     <VirtualList
       className="paste-items"
@@ -44,7 +44,7 @@ export function ItemList({ shown, selected }: { readonly shown: Pasted; readonly
       selected={current}
       wanted={wanted}
       onView={(first) => setTop(Math.floor(first))}
-      onStep={(by) => selectItem(items[Math.max(0, Math.min(items.length - 1, current + by))]!)}
+      onStep={(by) => paste.selectItem(items[Math.max(0, Math.min(items.length - 1, current + by))]!)}
       onOpen={focusSelection}
     >
       {(topOf) =>
@@ -57,9 +57,9 @@ export function ItemList({ shown, selected }: { readonly shown: Pasted; readonly
             aria-posinset={from + i + 1}
             aria-setsize={items.length}
             style={{ top: topOf(from + i), height }}
-            onClick={() => selectItem(item)}
+            onClick={() => paste.selectItem(item)}
           >
-            <Cells item={item} text={showText(shown)} position={from + i + 1} />
+            <Cells item={item} text={paste.showText(shown)} position={from + i + 1} />
           </div>
         ))
       }

@@ -1,4 +1,4 @@
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import {
   bareSpec,
   base64UrlEncode,
@@ -14,21 +14,20 @@ import {
 import { someApis } from '../../../../codec/testdata/runs.ts'
 import { createByteDocument } from '../../../document/byte-document.ts'
 import type { DocumentSource } from '../../../document/source.ts'
-import { EMPTY_PASTE, pasteStore } from '../../../features/paste/paste-store.ts'
+import { Paste } from '../../../features/paste/paste.ts'
 import { pasteHref } from '../../../features/share/paste-link.ts'
 import { siteHrefOfEmbed } from '../../../features/share/shared-frame.ts'
 import { absoluteUrl } from '../../../routing/router.ts'
-import { documentOf } from '../frame-documents.ts'
 import { showLink } from './linked-paste.ts'
 
 const summarise = ({ bytes, spec }: DocumentSource) => ({ hex: hexEncode(bytes), ...bareSpec(spec) })
 
 async function open(href: string) {
-  onTestFinished(() => pasteStore.getState().restore(EMPTY_PASTE))
+  const paste = new Paste()
   history.replaceState(null, '', absoluteUrl(href))
-  showLink(new AbortController().signal)
-  await pasteStore.getState().settled()
-  return pasteStore.getState().found!.frames.map((frame) => summarise(documentOf(frame).source()))
+  showLink(paste)
+  await paste.settled()
+  return paste.state.found!.frames.map((frame) => summarise(paste.documents.of(frame).source()))
 }
 
 const stateOf = (bytes: Uint8Array, side: Side, apiKey: number, version: number) =>

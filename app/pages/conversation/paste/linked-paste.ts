@@ -8,11 +8,11 @@ import {
   isFramed,
   sameSpec,
 } from '../../../../codec/index.ts'
-import type { UndoHistory } from '../../../document/history.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { layoutWith } from '../../../document/shown-bytes.ts'
+import { activePaste } from '../../../features/paste/active-paste.ts'
 import { inferSpec } from '../../../features/paste/chosen-spec.ts'
-import { EMPTY_PASTE, pasteStore } from '../../../features/paste/paste-store.ts'
+import type { Paste } from '../../../features/paste/paste.ts'
 import { type LinkedReading, parseReading } from '../../../features/share/paste-link.ts'
 import { currentUrl, replaceUrl } from '../../../routing/browser-history.ts'
 import { type BytesInUrl, findBytesInUrl } from '../../../routing/bytes-in-url.ts'
@@ -20,7 +20,6 @@ import { rootUrl } from '../../../routing/root-url.ts'
 import { PASTE_HREF } from '../../../routing/router.ts'
 import { warn } from '../../../ui/messages.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
-import { documentOf } from '../frame-documents.ts'
 
 export const namesConversation = (): boolean => /[?&](?:tab=(?!frames)|finding=)/.test(currentUrl().search)
 
@@ -42,30 +41,24 @@ function splitPair({ form, text }: BytesInUrl): string[] | undefined {
   return frames.every((bytes) => bytes !== null) ? frames.map((bytes) => hexEncode(bytes)) : undefined
 }
 
-/** Shows the URL's bytes as its query says, or else an empty paste. `signal` ends the visit. */
-export function showLink(signal: AbortSignal): void {
+/** Shows the URL's bytes, if it has any, as its query says. */
+export function showLink(paste: Paste): void {
   const [link, query] = [findUrlBytes(), new URLSearchParams(currentUrl().search)]
-  const input = link && ({ status: 'reading', text: link.text, linkedForm: link.form } as const)
-  pasteStore.getState().restore({ ...EMPTY_PASTE, ...input })
-  // A subscriber runs before the page renders, which so never shows another reading first.
-  const stop = pasteStore.subscribe(({ status, text, found }) => {
-    if (status === 'reading') return
-    stop()
-    if (found && text === link?.text) void applyQuery(query, found.frames)
-  })
-  signal.addEventListener('abort', stop)
+  if (!link) return
+  const input = { status: 'reading', text: link.text, linkedForm: link.form } as const
+  paste.restore(input, (frames) => void applyQuery(paste, query, frames))
 }
 
-async function applyQuery(query: URLSearchParams, frames: readonly FoundFrame[]): Promise<void> {
-  const opening = frames.slice(0, 2).map((frame, index) => applyReading(frame, parseReading(query, index)))
+async function applyQuery(paste: Paste, query: URLSearchParams, frames: readonly FoundFrame[]): Promise<void> {
+  const opening = frames.slice(0, 2).map((frame, index) => applyReading(paste, frame, parseReading(query, index)))
   const [at, index] = [query.get('at'), Number(query.get('frame') ?? 1) - 1]
   const frame = frames[index]
   if (!frame || (at === null && !query.has('frame'))) return
-  pasteStore.getState().select(index)
+  paste.select(index)
   await Promise.all(opening)
-  const { id, store } = documentOf(frame)
-  const { found, selected } = pasteStore.getState()
-  const isStillShown = found?.frames[selected] === frame
+  const { id, store } = paste.documents.of(frame)
+  const { found, selected } = paste.state
+  const isStillShown = activePaste.getState().paste === paste && found?.frames[selected] === frame
   if (at && isStillShown && layoutWith(store.getState(), at).row(at) >= 0)
     selectionStore.getState().select(id, at, 'link')
 }
@@ -73,11 +66,15 @@ async function applyQuery(query: URLSearchParams, frames: readonly FoundFrame[])
 /** The mark is stored with the spec, and any choice of the user's replaces both. */
 export const isLinkedSpec = (spec: FrameSpec): boolean => 'isLinked' in spec
 
-async function applyReading(frame: FoundFrame, { spec: stated, formats, open }: LinkedReading): Promise<void> {
+async function applyReading(
+  { documents }: Paste,
+  frame: FoundFrame,
+  { spec: stated, formats, open }: LinkedReading,
+): Promise<void> {
   const linked = { ...(completeSpec(stated, frame) ?? (await searchSpec(stated, frame))), isLinked: true }
   const spec = sameSpec(linked, frame.spec) ? frame.spec : linked
   if (spec !== frame.spec || formats.size > 0) {
-    const document = documentOf(frame)
+    const document = documents.of(frame)
     try {
       document.restore({ bytes: frame.bytes, spec, formats: new Map([...document.source().formats, ...formats]) })
     } catch (error) {
@@ -85,7 +82,7 @@ async function applyReading(frame: FoundFrame, { spec: stated, formats, open }: 
       warn('This link names an unknown format or version, so its bytes are decoded as they were detected.')
     }
   }
-  await Promise.all(open.map((path) => documentOf(frame).open(path)))
+  await Promise.all(open.map((path) => documents.of(frame).open(path)))
 }
 
 /** Share states a whole spec. A link that was written by hand can state a part, such as the API. */
@@ -108,10 +105,11 @@ async function searchSpec(stated: Partial<FrameSpec>, frame: FoundFrame): Promis
 }
 
 /** Takes a link's bytes out of the URL once the page shows something else. Returns a cleanup function. */
-export function dropLinkOnChange({ store }: UndoHistory): () => void {
+export function dropLinkOnChange(paste: Paste): () => void {
+  const { store } = paste.history
   const check = (): void => {
     const link = findUrlBytes()
-    if (!link || (!store.getState().canUndo && link.text === pasteStore.getState().text)) return
+    if (!link || (!store.getState().canUndo && link.text === paste.state.text)) return
     replaceUrl({ pathname: rootUrl.pathname + PASTE_HREF, hash: '', ...(!namesConversation() && { search: '' }) })
   }
   check()

@@ -1,18 +1,15 @@
 /** The coloured copy of a pasted text. The selected frame has the colours of its regions, unread text is dimmed, and the selected field and mistakes are marked. */
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
-import { useStore } from 'zustand'
 import { decodeAs, isInputProblem, type Layout, type Range, type Region } from '../../../../codec/index.ts'
 import { useSelection } from '../../../document/selection.ts'
 import type { Mistake, ShownBytes } from '../../../document/shown-bytes.ts'
-import { type Pasted, usePaste } from '../../../features/paste/paste-store.ts'
+import { type Pasted, usePaste, usePasteState } from '../../../features/paste/paste.ts'
+import type { ShownText } from '../../../features/paste/shown-text.ts'
 import { moveRanges } from '../../../features/paste/text-change.ts'
 import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
 import type { FoundFrame, PasteItem } from '../../../workers/paste-types.ts'
-import { documentOf, knownDocument } from '../frame-documents.ts'
 import { hasList, isPair } from './describe-paste.ts'
 import { listRegions } from './list-regions.ts'
-import { faultStore } from './live-paste.ts'
-import { type ShownText, showText } from './shown-text.ts'
 import { findFaultyBytes, ignoredRanges, rangesOfBytes, rangesOfField } from './text-ranges.ts'
 
 /** Larger frames are not coloured by region. */
@@ -20,31 +17,31 @@ const MAX_COLOURED_BYTES = 10_000
 
 /** The layout of a frame as the text has it. */
 export function layoutInText(
-  { outdated }: ShownText,
+  { outdated, documents }: ShownText,
   frame: FoundFrame,
-  faulty = faultStore.getState().faulty,
+  faulty: readonly ShownBytes[],
 ): Layout {
   if (outdated.includes(frame)) return decodeAs(frame.bytes, frame.spec)
-  const { bytes, layout } = documentOf(frame).store.getState()
+  const { bytes, layout } = documents.of(frame).store.getState()
   return faulty.find(({ meant }) => meant?.bytes === bytes)?.meant ?? layout
 }
 
-function useSelectedRanges(shown: ShownText | null): readonly Range[] {
+function useSelectedRanges(shown: ShownText | null, faulty: readonly ShownBytes[]): readonly Range[] {
   const selected = useSelection((state) => state.selected)
   const range = useSelection((state) => state.range)
   return useMemo(() => {
-    const frame = selected && shown?.found?.frames.find((one) => knownDocument(one)?.id === selected.document)
+    const frame = selected && shown?.found?.frames.find((one) => shown.documents.find(one)?.id === selected.document)
     if (!frame || !shown) return []
     return range && range.row === undefined && !shown.outdated.includes(frame)
       ? rangesOfBytes(shown, frame, range)
-      : rangesOfField(shown, frame, layoutInText(shown, frame), selected.path)
-  }, [shown, selected, range])
+      : rangesOfField(shown, frame, layoutInText(shown, frame, faulty), selected.path)
+  }, [shown, selected, range, faulty])
 }
 
 /** The characters of the bytes that the verdict blames, for each mistake. */
 function listFaultLayers(shown: ShownText, frames: readonly FoundFrame[], faulty: readonly ShownBytes[]): Layer[] {
   return faulty.flatMap(({ document, fault, mistakes }) => {
-    const frame = frames.find((one) => knownDocument(one) === document)
+    const frame = frames.find((one) => shown.documents.find(one) === document)
     if (!frame || !fault || frame.foreign || shown.outdated.includes(frame)) return []
     const layout = layoutInText(shown, frame, faulty)
     const isRoutine = mistakes === undefined
@@ -108,20 +105,21 @@ interface MarkedTextProps {
   readonly text: string
   readonly pasted: Pasted | null
   readonly item: PasteItem | undefined
+  readonly faulty: readonly ShownBytes[]
 }
 
 /** A text box cannot style parts of its text, so its own text is transparent, and this copy lies exactly below it. */
-export function MarkedText({ text, pasted, item }: MarkedTextProps) {
-  const shown = pasted && showText(pasted)
-  const chosenPart = usePaste((state) => state.part)
+export function MarkedText({ text, pasted, item, faulty }: MarkedTextProps) {
+  const paste = usePaste()
+  const shown = pasted && paste.showText(pasted)
+  const chosenPart = usePasteState((state) => state.part)
   const part = chosenPart && shown?.text === text ? shown.move(chosenPart) : chosenPart
-  const frame = usePaste((state) => state.selected)
+  const frame = usePasteState((state) => state.selected)
   const copy = useRef<HTMLPreElement>(null)
-  const problem = usePaste(({ found, status }) =>
+  const problem = usePasteState(({ found, status }) =>
     status === 'read' && found && isInputProblem(found.parsed) ? found.parsed : null,
   )
-  const selected = useSelectedRanges(shown)
-  const faulty = useStore(faultStore, (state) => state.faulty)
+  const selected = useSelectedRanges(shown, faulty)
   const [colours, faults] = useMemo(
     () => (shown?.found && item ? markItem(shown, item, frame, faulty) : [[], []]),
     [shown, item, frame, faulty],

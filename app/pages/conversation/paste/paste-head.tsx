@@ -1,8 +1,8 @@
 /** The heading of a paste: what it is and how its text was read, the control that changes both, and the page's actions. */
 import { useEffect, useRef, useState } from 'react'
-import { describeReading, type InputForm, isInputProblem, sameBytes, sameSpec } from '../../../../codec/index.ts'
+import { describeReading, isInputProblem, sameSpec } from '../../../../codec/index.ts'
 import { chooseSpec } from '../../../features/paste/chosen-spec.ts'
-import { type Pasted, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
+import { type Pasted, usePaste, usePasteState } from '../../../features/paste/paste.ts'
 import { FormChoice, Skipped } from '../../../features/paste/recognised.tsx'
 import { showPasteBox } from '../../../features/paste/show-paste-box.ts'
 import { SpecChoice } from '../../../features/paste/spec-choice.tsx'
@@ -12,16 +12,12 @@ import { FileButton } from '../../../ui/file-button.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { Phrase } from '../../../ui/phrase.tsx'
 import type { FoundFrame, InputResult } from '../../../workers/paste-types.ts'
-import { bytesNow, documentOf } from '../frame-documents.ts'
 import { OtherCandidates } from '../other-candidates.tsx'
 import { describeErrorSource, describeSource, hasList, nameFound, nameUnread } from './describe-paste.ts'
 import { ClientChoice, useChosenClient } from './errors/client-choice.tsx'
 import { replaceByFiles, writeFramesAsHex } from './insert-text.ts'
 import { isLinkedSpec } from './linked-paste.ts'
-import { commitText } from './live-paste.ts'
-import { pasteHistory } from './paste-history.ts'
 import { goToConversation, isConversation } from './pasted-conversation.tsx'
-import { showText, useFrameEdits } from './shown-text.ts'
 import './paste-head.css'
 
 interface PasteHeadProps {
@@ -32,47 +28,47 @@ interface PasteHeadProps {
 }
 
 export function PasteHead({ shown, frame }: PasteHeadProps) {
-  useFrameEdits()
+  const paste = usePaste()
+  const { documents } = paste
+  usePasteState(({ revision }) => revision)
   const { frames = [], explanation } = shown?.found ?? {}
-  const unread = usePaste((paste) => (shown ? '' : nameUnread(paste)))
-  const found = usePaste((paste) => paste.found)
-  const isFormChosen = usePaste(({ form }) => form !== null)
-  const hasPart = usePaste(({ part }) => part !== null)
+  const unread = usePasteState((state) => (shown ? '' : nameUnread(state)))
+  const found = usePasteState((state) => state.found)
+  const isFormChosen = usePasteState(({ form }) => form !== null)
+  const hasPart = usePasteState(({ part }) => part !== null)
   const chosenClient = useChosenClient()
-  const isEdited = frames.some((one) => bytesNow(one) !== one.bytes && !sameBytes(bytesNow(one), one.bytes))
-  useEffect(() => pasteStore.setState({ isEdited }), [isEdited, shown])
-  const isOutdated = shown !== null && showText(shown).outdated.length > 0
-  const state = frame && documentOf(frame).store.getState()
+  const isEdited = frames.some(documents.isEdited)
+  const isOutdated = shown !== null && paste.showText(shown).outdated.length > 0
+  const state = frame && documents.of(frame).store.getState()
   // A fix can change the format too, but that is no choice of the user's.
   const hasOtherSpec = frame !== undefined && state?.bytes === frame.bytes && !sameSpec(state.spec, frame.spec)
   const hasChoices = state !== undefined && 'chosen' in state.spec && state.bytes === frame?.bytes
   const isSpecChosen = hasChoices || (hasOtherSpec && !isLinkedSpec(state.spec))
   const isChosen = isFormChosen || isSpecChosen
   const reset = (): void => {
-    pasteHistory().group(() => {
-      if (frame && isSpecChosen) void chooseSpec(documentOf(frame), {}, frame)
-      if (isFormChosen) chooseForm(null)
+    paste.history.group(() => {
+      if (frame && isSpecChosen) void chooseSpec(documents.of(frame), {}, frame)
+      if (isFormChosen) paste.change({ form: null })
     })
     focusChange()
   }
   const readAllText = (): void => {
-    commitText()
-    pasteStore.getState().choosePart(null)
+    paste.change({ part: null, form: null })
     showPasteBox()
   }
   const writeBack = (): void => {
-    writeFramesAsHex()
+    writeFramesAsHex(paste)
     showPasteBox()
   }
   return (
     <div className="paste-head">
       <h1 tabIndex={-1} translate={shown?.found ? 'no' : undefined}>
-        {shown?.found ? nameFound(shown.found) : unread}
+        {shown?.found ? nameFound(shown.found, documents) : unread}
       </h1>
       <div className="paste-reading">
         {shown && frames.length > 0 && (
           <Phrase as="p">
-            {describeSource(shown, isChosen)}
+            {describeSource(paste, shown, isChosen)}
             {hasOtherSpec && !isChosen && ', as the link says'}
           </Phrase>
         )}
@@ -97,7 +93,7 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
           </Button>
         )}
         <span className="paste-open">
-          <FileButton variant="quiet" label="A file with bytes" onFiles={replaceByFiles}>
+          <FileButton variant="quiet" label="A file with bytes" onFiles={(files) => replaceByFiles(paste, files)}>
             Open file
           </FileButton>
         </span>
@@ -108,11 +104,6 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
       </Button>
     </div>
   )
-}
-
-function chooseForm(form: InputForm | null): void {
-  commitText()
-  pasteStore.getState().chooseForm(form)
 }
 
 const focusChange = (): void => document.querySelector<HTMLElement>('.paste-change > button')?.focus()
@@ -155,16 +146,18 @@ function Change(props: ChangeProps) {
 }
 
 function Choices({ found, frame }: ChangeProps) {
+  const paste = usePaste()
+  const { documents } = paste
   const { parsed } = found
   const hasBytes = frame !== undefined && frame.printed?.record[frame.printed.part] !== null
   return (
     <div className="paste-choices" role="group" aria-label="How the text is read" tabIndex={-1}>
-      {hasBytes && <OtherCandidates frame={frame} document={documentOf(frame)} />}
+      {hasBytes && <OtherCandidates frame={frame} document={documents.of(frame)} />}
       {found.explanation && !frame && <ClientChoice detected={found.explanation.client} />}
-      <FormChoice parsed={parsed} onChoose={chooseForm} />
-      {hasBytes && <SpecChoice document={documentOf(frame)} found={frame} />}
+      <FormChoice parsed={parsed} onChoose={(form) => paste.change({ form })} />
+      {hasBytes && <SpecChoice document={documents.of(frame)} found={frame} />}
       {!isInputProblem(parsed) && describeReading(parsed).map((sentence) => <p key={sentence}>{sentence}</p>)}
-      <Skipped found={found} move={showText(pasteStore.getState()).move} />
+      <Skipped found={found} move={paste.showText().move} />
       <p>If the wrong lines were decoded, select the right ones in the text.</p>
     </div>
   )

@@ -3,11 +3,9 @@ import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { API, encodeFrame, hexEncode } from '../../../../codec/index.ts'
 import { largeMetadata } from '../../../../codec/testdata/large-frames.ts'
-import { pasteStore } from '../../../features/paste/paste-store.ts'
-import { clickAndLoad, find, findAll, renderApp, textOf } from '../../../testing/render-app.tsx'
+import { shownPaste, clickAndLoad, find, findAll, renderApp, textOf } from '../../../testing/render-app.tsx'
 import { readInput } from '../../../workers/engine.ts'
 import { appendText } from './insert-text.ts'
-import { undoPaste } from './paste-history.ts'
 
 const REQUEST = '0000000b 0012 0000 00000007 0001 63'
 const RESPONSE = '00000010 00000007 0000 00000001 0012 0000 0004'
@@ -35,7 +33,7 @@ const expectText = (selector: string, text: string) => waitFor(() => expect(text
 async function paste(...lines: string[]) {
   const user = await renderApp('?paste')
   fireEvent.change(find('textarea'), { target: { value: lines.join('\n') } })
-  await act(() => pasteStore.getState().settled())
+  await act(() => shownPaste().settled())
   return user
 }
 
@@ -72,18 +70,18 @@ it('marks a broken rule as a warning', async () => {
 
 it('adds a short paste to a log with a long preamble', async () => {
   await paste('INFO starting up\n'.repeat(1500), REQUEST)
-  act(() => void appendText(RESPONSE))
+  act(() => void appendText(shownPaste(), RESPONSE))
   await expectText('h1', 'request and response')
 })
 
 it.each([40, 200])('adds a response with %i topics to the text, and a frame after it', async (count) => {
   await paste(REQUEST)
   for (const text of [hexEncode(largeMetadata(count)), REQUEST]) {
-    act(() => expect(appendText(text)).toBe(true))
-    await act(() => pasteStore.getState().settled())
+    act(() => expect(appendText(shownPaste(), text)).toBe(true))
+    await act(() => shownPaste().settled())
   }
-  expect(pasteStore.getState().found?.frames).toHaveLength(3)
-  expect(appendText('syntax = "proto3";\nmessage Order { int32 id = 1; }')).toBe(false)
+  expect(shownPaste().state.found?.frames).toHaveLength(3)
+  expect(appendText(shownPaste(), 'syntax = "proto3";\nmessage Order { int32 id = 1; }')).toBe(false)
 })
 
 const TOPIC_ID = 'oKOmqayvsrW4u77BxMfKzQ'
@@ -105,12 +103,12 @@ it('gives topic names to the frames before and after the one that has them', asy
 
 it('names a topic id of a shown frame for as long as the text has its name', async () => {
   await paste(FETCH_BY_ID)
-  act(() => void appendText(METADATA))
-  await act(() => pasteStore.getState().settled())
-  act(() => pasteStore.getState().select(0))
+  act(() => void appendText(shownPaste(), METADATA))
+  await act(() => shownPaste().settled())
+  act(() => shownPaste().select(0))
   await expectText('.row-topic', 'payments.t0')
   expect(textOf(find('.paste-items'))).toMatch(/Fetch request v13\s*payments\.t0/)
-  act(() => void undoPaste(false))
+  act(() => void shownPaste().history.undo())
   await expectText('h1', 'Fetch request')
   expect(findAll('.row-topic')).toEqual([])
 })

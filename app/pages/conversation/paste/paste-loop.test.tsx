@@ -1,20 +1,17 @@
-/** Random sequences of an author's actions on the page's stores. After each, text, heading, verdict and bytes agree. */
+/** Random sequences of an author's actions on a paste. After each, text, heading, verdict and bytes agree. */
 import fc from 'fast-check'
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { crc32c, exampleFrame, getApi, hexDecode, hexEncode, isBroken, spliced } from '../../../../codec/index.ts'
 import { runs } from '../../../../codec/testdata/runs.ts'
-import { EMPTY_PASTE, findSelectedItem, pasteStore } from '../../../features/paste/paste-store.ts'
+import { findSelectedItem } from '../../../features/paste/paste-items.ts'
+import { Paste } from '../../../features/paste/paste.ts'
 import { storedDocuments } from '../../../features/recent/site-storage.ts'
 import { newId } from '../../../routing/router.ts'
 import { flushWrites } from '../../../ui/flush-writes.ts'
 import { diagnoseFrame, readInput } from '../../../workers/engine.ts'
-import { bytesNow, documentOf, withEdits } from '../frame-documents.ts'
 import { nameFound } from './describe-paste.ts'
 import { appendText, changeText, writeFramesAsHex } from './insert-text.ts'
-import { followText, liveStore } from './live-paste.ts'
-import { undoPaste } from './paste-history.ts'
-import { showText } from './shown-text.ts'
-import { syncPaste } from './stored-paste.ts'
+import { pasteOf, syncPaste } from './stored-paste.ts'
 
 const example = (name: string, side: 'request' | 'response', version: number) =>
   hexEncode(exampleFrame(getApi(name)!, side, version), ' ')
@@ -28,11 +25,13 @@ const TEXTS = [
   'org.apache.kafka.common.errors.TopicAuthorizationException: Not authorized to access topics: [orders]',
 ]
 
-const state = () => pasteStore.getState()
-const inBox = () => showText(state()).text
+let open = new Paste()
+const state = () => open.state
+const undoPaste = (isRedo: boolean) => (isRedo ? open.history.redo() : open.history.undo())
+const inBox = () => open.showText().text
 const selectedItem = () => findSelectedItem(state().found!.items, state())!
 const current = () =>
-  selectedItem().kind === 'frame' ? documentOf(state().found!.frames[state().selected]!) : undefined
+  selectedItem().kind === 'frame' ? open.documents.of(state().found!.frames[state().selected]!) : undefined
 const snapshot = () => [inBox(), selectedItem().kind, selectedItem().index]
 
 let leave = (): void => undefined
@@ -40,26 +39,25 @@ let documentId = ''
 
 function visit(document: string, isReturn: boolean): Promise<void> {
   leave()
-  state().restore(EMPTY_PASTE)
   documentId = document
   return new Promise((resolve) => {
     const arrival = { id: 1, document, isReturn, route: { page: 'paste' }, handover: {} } as const
-    const stops = [syncPaste(arrival, () => undefined, resolve), followText()]
-    leave = () => stops.forEach((stop) => stop())
+    open = pasteOf(arrival)
+    leave = syncPaste(open, arrival, () => undefined, resolve)
   })
 }
 
 const ACTIONS = {
-  replace: (n: number) => changeText(TEXTS[n % TEXTS.length]!, { start: 0, end: inBox().length }),
+  replace: (n: number) => changeText(open, TEXTS[n % TEXTS.length]!, { start: 0, end: inBox().length }),
   async paste(n: number) {
     const before = inBox()
-    expect(appendText(TEXTS[n % TEXTS.length]!)).toBe(true)
-    await state().settled()
+    expect(appendText(open, TEXTS[n % TEXTS.length]!)).toBe(true)
+    await open.settled()
     expect(inBox().startsWith(before)).toBe(true)
     expect(selectedItem().ranges.at(-1)!.start).toBeGreaterThanOrEqual(before.length)
   },
-  type: () => changeText(`${inBox()}\n`),
-  select: (n: number) => state().selectItem(state().found!.items[n % state().found!.items.length]!),
+  type: () => changeText(open, `${inBox()}\n`),
+  select: (n: number) => open.selectItem(state().found!.items[n % state().found!.items.length]!),
   fix() {
     const now = current()?.store.getState()
     const fix = now && diagnoseFrame(now.bytes, now.spec).explanations[0]?.fix
@@ -95,17 +93,17 @@ const ACTIONS = {
 }
 
 async function expectAgreement(): Promise<void> {
-  await state().settled()
-  const [found, shown] = [state().found!, showText(state())]
+  await open.settled()
+  const [found, shown] = [state().found!, open.showText()]
   const fresh = await readInput(shown.text, undefined, () => undefined)
   const summarise = ({ frames }: typeof found) =>
-    frames.map(withEdits).map(({ bytes, worst }) => `${hexEncode(bytes)} ${isBroken(worst)}`)
+    frames.map(open.documents.withEdits).map(({ bytes, worst }) => `${hexEncode(bytes)} ${isBroken(worst)}`)
   expect(summarise(found), shown.text).toEqual(summarise(fresh))
-  expect(nameFound(found)).toBe(nameFound(fresh))
-  expect([shown.outdated, liveStore.getState().discarded]).toEqual([[], undefined])
+  expect(nameFound(found, open.documents)).toBe(nameFound(fresh, open.documents))
+  expect([shown.outdated, state().discarded]).toEqual([[], undefined])
   for (const frame of found.frames) {
     const digits = shown.spansOf(frame).flatMap((at, i) => (i % 2 === 0 ? shown.text.slice(at, at + 2) : []))
-    expect(digits.join('').toLowerCase()).toBe(hexEncode(bytesNow(frame)))
+    expect(digits.join('').toLowerCase()).toBe(hexEncode(open.documents.bytesOf(frame)))
   }
 }
 
@@ -122,7 +120,6 @@ beforeEach(() => {
   onTestFinished(async () => {
     leave()
     await flushWrites()
-    state().restore(EMPTY_PASTE)
     vi.restoreAllMocks()
     vi.unstubAllGlobals()
   })
@@ -145,18 +142,18 @@ it('keeps text and frames in agreement through any sequence of actions', async (
   )
 })
 
-const listFrames = () => state().found?.frames.map((frame) => hexEncode(bytesNow(frame)))
+const listFrames = () => state().found?.frames.map((frame) => hexEncode(open.documents.bytesOf(frame)))
 
 it('undoes and redoes all actions in their order, whichever frame is selected', async () => {
-  const paste = (n: number) => appendText(TEXTS[n % TEXTS.length]!)
-  const literal = (n: number) => appendText(`b'${TEXTS[n % 2 === 0 ? 0 : 2]!.replace(/../g, '\\x$&')}'`)
-  const actions = { ...ACTIONS, paste, literal, update: writeFramesAsHex }
+  const paste = (n: number) => appendText(open, TEXTS[n % TEXTS.length]!)
+  const literal = (n: number) => appendText(open, `b'${TEXTS[n % 2 === 0 ? 0 : 2]!.replace(/../g, '\\x$&')}'`)
+  const actions = { ...ACTIONS, paste, literal, update: () => writeFramesAsHex(open) }
   const action = fc.tuple(
     fc.constantFrom('replace', 'paste', 'literal', 'select', 'fix', 'edit', 'update', 'back'),
     fc.nat(11),
   )
   const note = async (seen: string[]): Promise<string[]> => {
-    await state().settled()
+    await open.settled()
     const now = JSON.stringify([inBox(), listFrames()])
     return now === seen.at(-1) ? seen : [...seen, now]
   }

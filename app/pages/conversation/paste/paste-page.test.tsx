@@ -1,11 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { pasteStore } from '../../../features/paste/paste-store.ts'
 import { acceptInput } from '../../../features/paste/accept-input.ts'
 import { loadSchemaLibrary } from '../../../features/schemas/start-schemas.ts'
-import { renderApp } from '../../../testing/render-app.tsx'
-import { documentOf } from '../frame-documents.ts'
+import { shownPaste, renderApp } from '../../../testing/render-app.tsx'
 
 const REQUEST = '00000012 0012 0000 00000007 0008 64656d6f2d617070'
 const RESPONSE = '00000010 00000007 0000 00000001 0012 0000 0004'
@@ -28,19 +26,24 @@ async function paste(text: string) {
 }
 
 const drop = (...paths: string[]) =>
-  act(() => acceptInput(paths.map((path) => new File([readFileSync(path)], path.split('/').at(-1)!))))
+  act(() =>
+    acceptInput(
+      paths.map((path) => new File([readFileSync(path)], path.split('/').at(-1)!)),
+      (input) => shownPaste().change({ input, pasted: 'all' }),
+    ),
+  )
 
 it('marks the size and the byte that a fix wrote, also when the rewritten text is read again', async () => {
   const user = await paste('0000001b000300090000000100046d696e6502076f72646572730001000000')
   await user.click(await within(await screen.findByRole('group', { name: 'Verdict' })).findByText('Apply fix'))
-  const marked = () => documentOf(pasteStore.getState().found!.frames[0]!).store.getState().changed
+  const marked = () => shownPaste().documents.of(shownPaste().state.found!.frames[0]!).store.getState().changed
   const [size, tagCount] = [
     { start: 0, end: 4 },
     { start: 18, end: 19 },
   ]
   expect(marked()).toEqual([size, tagCount])
   fireEvent.change(box(), { target: { value: `${box().value}\n` } })
-  await act(() => pasteStore.getState().settled())
+  await act(() => shownPaste().settled())
   expect(marked()).toEqual([size, tagCount])
   expect(document.querySelector('.tree-row.is-changed')).not.toBeNull()
 })
@@ -136,7 +139,7 @@ it('keeps the worker and the filter of its records while the text is typed in', 
   onTestFinished(() => terminate.mockRestore())
   for (const text of [' ', '  ', '\nOffset:3\tpier\tlow']) {
     fireEvent.change(box(), { target: { value: box().value + text } })
-    await act(() => pasteStore.getState().settled())
+    await act(() => shownPaste().settled())
   }
   await findRecords(2)
   expect(terminate).not.toHaveBeenCalled()

@@ -1,11 +1,14 @@
 /** The decode page: the pasted text, the list of what was found in it, and the selected item. They follow as the text is typed. */
-import { Suspense, useEffect, useLayoutEffect, useState } from 'react'
-import { useStore } from 'zustand'
-import { countMessages, findSelectedItem, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
+import { Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react'
+import { createStore } from 'zustand/vanilla'
+import type { ShownBytes } from '../../../document/shown-bytes.ts'
+import { startPaste } from '../../../features/paste/active-paste.ts'
+import { countMessages, findSelectedItem } from '../../../features/paste/paste-items.ts'
+import { type Paste, PasteProvider, usePaste, usePasteState } from '../../../features/paste/paste.ts'
 import { InputNotes, lacksBytes } from '../../../features/paste/recognised.tsx'
 import { PASTE_FIELD, showPasteBox } from '../../../features/paste/show-paste-box.ts'
 import { isRetyped } from '../../../features/paste/text-change.ts'
-import { usePageCommands } from '../../../routing/page-commands.ts'
+import { type PageCommands, usePageCommands } from '../../../routing/page-commands.ts'
 import type { Visit } from '../../../routing/router.ts'
 import { pageTitle } from '../../../text/page-title.ts'
 import { Button } from '../../../ui/button.tsx'
@@ -13,17 +16,14 @@ import { lazyPart } from '../../../ui/lazy-part.tsx'
 import { hasList } from './describe-paste.ts'
 import { useClientChoiceWhile } from './errors/client-choice.tsx'
 import { holdEarlyFind, MAX_LISTED_FRAMES } from './find-in-paste.ts'
-import { appendText, findBox, replaceByFiles } from './insert-text.ts'
+import { appendText, findBox, keepFocusThroughSteps, replaceByFiles } from './insert-text.ts'
 import { ItemList } from './item-list.tsx'
 import { namesConversation } from './linked-paste.ts'
-import { followText, liveStore, undoDiscarding } from './live-paste.ts'
 import { PasteHead } from './paste-head.tsx'
-import { keepFocusThroughSteps, undoPaste } from './paste-history.ts'
 import { BoxFoot, Introduction, StartingPoints } from './paste-start.tsx'
 import { goToConversation, isConversation, openConversation, PastedConversation } from './pasted-conversation.tsx'
 import { SelectedFrame } from './selected-frame.tsx'
-import { showText } from './shown-text.ts'
-import { startsEmpty, syncPaste } from './stored-paste.ts'
+import { pasteOf, startsEmpty, syncPaste } from './stored-paste.ts'
 import { TextEditor } from './text-editor.tsx'
 import { TextWithoutBytes } from './text-without-bytes.tsx'
 import { forgetOldAnnouncements } from './use-announcement.ts'
@@ -34,9 +34,23 @@ const SelectedError = lazyPart(
   'The explanation',
 )
 
-const COMMANDS = { undo: undoPaste, paste: appendText, openFiles: replaceByFiles }
+const listCommands = (paste: Paste): PageCommands => ({
+  undo: (isRedo) => (isRedo ? paste.history.redo() : paste.history.undo()),
+  paste: (text) => appendText(paste, text),
+  openFiles: (files) => replaceByFiles(paste, files),
+})
 
 export function PastePage({ visit }: { readonly visit: Visit }) {
+  const [paste] = useState(() => pasteOf(visit))
+  return (
+    <PasteProvider value={paste}>
+      <PasteViews visit={visit} />
+    </PasteProvider>
+  )
+}
+
+function PasteViews({ visit }: { readonly visit: Visit }) {
+  const paste = usePaste()
   const [view, setView] = useState<'waiting' | 'text' | 'conversation'>(() => (startsEmpty(visit) ? 'text' : 'waiting'))
   const [lacksText, setLacksText] = useState(false)
   // Apply the visit before the first paint, so that another paste is never shown for a moment.
@@ -44,25 +58,25 @@ export function PastePage({ visit }: { readonly visit: Visit }) {
     const early = findBox()?.value
     const wantsConversation = namesConversation()
     const showConversation = (): void => {
-      const isThere = isConversation(pasteStore.getState())
-      if (isThere) openConversation(visit)
+      const isThere = isConversation(paste.state)
+      if (isThere) openConversation(paste, visit)
       setLacksText(!isThere)
       setView(isThere ? 'conversation' : 'text')
     }
     const stop = syncPaste(
+      paste,
       visit,
       () => wantsConversation || setView('text'),
       () => wantsConversation && showConversation(),
     )
     // It was typed or pasted into the prerendered box.
-    if (early) pasteStore.getState().setText(early, true)
+    if (early) startPaste(early, paste)
     return stop
-  }, [visit])
-  useLayoutEffect(followText, [visit])
-  useLayoutEffect(keepFocusThroughSteps, [visit])
-  useLayoutEffect(forgetOldAnnouncements, [visit])
-  useLayoutEffect(holdEarlyFind, [])
-  const isLong = usePaste(({ pastedFrames }) => pastedFrames > (lacksText ? 1 : MAX_LISTED_FRAMES))
+  }, [paste, visit])
+  useLayoutEffect(() => (view === 'text' ? keepFocusThroughSteps(paste) : undefined), [paste, view])
+  useLayoutEffect(() => forgetOldAnnouncements(paste), [paste])
+  useLayoutEffect(() => holdEarlyFind(paste), [paste])
+  const isLong = usePasteState(({ pastedFrames }) => pastedFrames > (lacksText ? 1 : MAX_LISTED_FRAMES))
   useLayoutEffect(() => {
     if (isLong && view === 'text') goToConversation()
   }, [isLong, view])
@@ -70,7 +84,7 @@ export function PastePage({ visit }: { readonly visit: Visit }) {
     if (view === 'text') document.title = pageTitle({ page: 'paste' })
   }, [view])
   if (view === 'conversation') return <PastedConversation visit={visit} />
-  if (view === 'text' && !isLong) return <LivePaste lacksText={lacksText} />
+  if (view === 'text' && !isLong) return <TextView lacksText={lacksText} isTyping={visit.handover.isTyping === true} />
   return (
     <main id="main" className="paste-page" tabIndex={-1} data-page="paste">
       <InputNotes showsBytes={false} />
@@ -83,38 +97,57 @@ export function PastePage({ visit }: { readonly visit: Visit }) {
  * half typed.
  */
 function useShownPaste() {
-  const last = useStore(liveStore, (state) => state.shown)
-  const age = usePaste(({ found, text, status }) => {
+  const paste = usePaste()
+  const last = usePasteState(({ lastRead }) => lastRead)
+  const age = usePasteState(({ found, text, status }) => {
     if (!last) return 'gone'
     if (found === last.found && status === 'read') return 'current'
-    const isTyped = isRetyped(showText(last).text, text)
+    const isTyped = isRetyped(paste.showText(last).text, text)
     if (status === 'reading') return isTyped && found === last.found ? 'waiting' : 'stale'
     return isTyped && found && !lacksBytes(found) ? 'stale' : 'gone'
   })
   return { shown: age === 'gone' ? null : last, age }
 }
 
-/** `lacksText`: whether the URL names a conversation whose text this browser does not have. */
-function LivePaste({ lacksText }: { readonly lacksText: boolean }) {
+/** The frames on screen that have a fault. The pane reports them, and the text marks them. */
+function createFaults() {
+  const store = createStore<readonly ShownBytes[]>()(() => [])
+  const onJudged = (judged: readonly ShownBytes[]): void => {
+    const faulty = judged.filter(({ fault }) => fault)
+    if (faulty.length + store.getState().length > 0) store.setState(faulty, true)
+  }
+  return { store, onJudged }
+}
+
+interface TextViewProps {
+  /** Whether the URL names a conversation whose text this browser does not have. */
+  readonly lacksText: boolean
+  readonly isTyping: boolean
+}
+
+function TextView({ lacksText, isTyping }: TextViewProps) {
+  const paste = usePaste()
+  const [faults] = useState(createFaults)
   const { shown, age } = useShownPaste()
   const found = shown?.found
-  const isEmpty = usePaste(({ status }) => status === 'empty')
-  const withoutBytes = usePaste((now) => (now.found?.items.length === 0 && lacksBytes(now.found) ? now.found : null))
-  const item = usePaste((now) => findSelectedItem(found?.items ?? [], now))
-  const selected = usePaste((now) => now.selected)
+  const isEmpty = usePasteState(({ status }) => status === 'empty')
+  const withoutBytes = usePasteState((now) =>
+    now.found?.items.length === 0 && lacksBytes(now.found) ? now.found : null,
+  )
+  const item = usePasteState((now) => findSelectedItem(found?.items ?? [], now))
+  const selected = usePasteState((now) => now.selected)
   const [foot, setFoot] = useState<HTMLElement | null>(null)
   const frame = item && item.kind !== 'error' ? found?.frames[selected] : undefined
   useClientChoiceWhile(found?.explanation !== undefined)
-  usePageCommands(COMMANDS)
+  usePageCommands(useMemo(() => listCommands(paste), [paste]))
   // Set the focus here: this page's code can load after the router has looked for its heading.
   useLayoutEffect(() => {
-    const { status, isTyping, text } = pasteStore.getState()
+    const { status, text } = paste.state
     const box = document.getElementById(PASTE_FIELD)
     if (box instanceof HTMLTextAreaElement && isTyping) box.setSelectionRange(text.length, text.length)
     if (status === 'empty' || isTyping) box?.focus()
     else document.querySelector<HTMLElement>('main h1')?.focus({ preventScroll: true })
-    pasteStore.setState({ isTyping: false })
-  }, [])
+  }, [paste, isTyping])
   return (
     <div className={frame ? 'column is-fixed' : 'column'}>
       <main
@@ -134,7 +167,7 @@ function LivePaste({ lacksText }: { readonly lacksText: boolean }) {
             This URL names a view of a pasted text that this browser does not have. Paste the text to continue.
           </p>
         )}
-        <TextEditor shown={shown} item={item}>
+        <TextEditor shown={shown} item={item} faults={faults.store} isTyping={isTyping}>
           {isEmpty && <BoxFoot />}
         </TextEditor>
         {found && item && hasList(found) && <ItemList shown={shown} selected={item} />}
@@ -153,6 +186,7 @@ function LivePaste({ lacksText }: { readonly lacksText: boolean }) {
             selected={selected}
             isStale={age === 'stale'}
             isLocked={age !== 'current'}
+            onJudged={faults.onJudged}
             inspectorContainer={foot}
           />
         )}
@@ -163,11 +197,11 @@ function LivePaste({ lacksText }: { readonly lacksText: boolean }) {
 }
 
 function Notes({ showsBytes }: { readonly showsBytes: boolean }) {
-  const isEmpty = usePaste((state) => state.status === 'empty')
-  const hasSecrets = usePaste((state) => state.hasSecrets)
-  const hasDiscarded = useStore(liveStore, ({ discarded }) => discarded !== undefined)
+  const paste = usePaste()
+  const hasSecrets = usePasteState(({ found }) => paste.documents.hasSecrets(found))
+  const hasDiscarded = usePasteState(({ discarded }) => discarded !== undefined)
   const undo = (): void => {
-    undoDiscarding()
+    paste.undoDiscarding()
     showPasteBox()
   }
   return (
@@ -181,9 +215,7 @@ function Notes({ showsBytes }: { readonly showsBytes: boolean }) {
         </p>
       )}
       <InputNotes showsBytes={showsBytes} />
-      {hasSecrets && !isEmpty && (
-        <p className="paste-note">Not added to recent documents: it holds a password or a token.</p>
-      )}
+      {hasSecrets && <p className="paste-note">Not added to recent documents: it holds a password or a token.</p>}
     </div>
   )
 }

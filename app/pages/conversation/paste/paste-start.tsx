@@ -2,6 +2,7 @@
 import samples from 'virtual:thumbnails/samples'
 import { captureHref } from '../../../features/conversation/samples.ts'
 import { acceptAndShow } from '../../../features/paste/paste-and-drop.ts'
+import { usePaste } from '../../../features/paste/paste.ts'
 import { FINDING_SAMPLE, PASTE_SAMPLES, type PasteSample } from '../../../features/paste/sample-texts.ts'
 import { loadSample } from '../../../features/paste/samples.ts'
 import { RecentDocuments } from '../../../features/recent/recent-documents.tsx'
@@ -35,6 +36,7 @@ export function Introduction() {
 
 /** The list of inputs, which lies over the empty box as its placeholder, and the box's last line. */
 export function BoxFoot() {
+  const paste = usePaste()
   return (
     <>
       <dl className="paste-inputs">
@@ -46,7 +48,7 @@ export function BoxFoot() {
         ))}
       </dl>
       <div className="paste-foot">
-        <FileButton variant="line" label="A file with bytes" onFiles={replaceByFiles}>
+        <FileButton variant="line" label="A file with bytes" onFiles={(files) => replaceByFiles(paste, files)}>
           Choose files
         </FileButton>
         <span className="paste-drop">Nothing is uploaded. Only this browser stores what you paste, for 30 days.</span>

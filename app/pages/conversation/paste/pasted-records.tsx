@@ -2,7 +2,7 @@
 import { type CSSProperties, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
 import { Conversation, ConversationProvider } from '../../../features/conversation/conversation-store.ts'
-import { pasteStore } from '../../../features/paste/paste-store.ts'
+import { usePaste } from '../../../features/paste/paste.ts'
 import { RecordFilter, RecordsView } from '../../../features/records/records-view.tsx'
 import { currentEntry, replaceUrl } from '../../../routing/browser-history.ts'
 import type { RecordRow } from '../../../workers/conversation/record-list.ts'
@@ -16,6 +16,7 @@ interface PastedRecordsProps {
 }
 
 export function PastedRecords({ frames, run, shown }: PastedRecordsProps) {
+  const paste = usePaste()
   const [conversation] = useState(() => new Conversation())
   const failure = useStore(conversation.store, (open) => open.failure)
   const records = useMemo(() => frames.slice(run.index, run.index + run.count), [frames, run])
@@ -35,7 +36,7 @@ export function PastedRecords({ frames, run, shown }: PastedRecordsProps) {
   useEffect(() => {
     if (!hasFilter && conversation.store.getState().filter !== '') conversation.filter('')
   }, [conversation, hasFilter])
-  const show = ({ exchange }: RecordRow): void => pasteStore.getState().select(run.index + exchange)
+  const show = ({ exchange }: RecordRow): void => paste.select(run.index + exchange)
   return (
     <div className="paste-side" style={{ '--rows': count } as CSSProperties}>
       <ConversationProvider value={conversation}>

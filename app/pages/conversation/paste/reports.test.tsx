@@ -2,8 +2,7 @@ import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { errorExample, exampleFrame, getApi, hexEncode, type Side } from '../../../../codec/index.ts'
 import { selectionStore } from '../../../document/selection.ts'
-import { pasteStore } from '../../../features/paste/paste-store.ts'
-import { find, findAll, renderApp, row, textOf, type } from '../../../testing/render-app.tsx'
+import { shownPaste, find, findAll, renderApp, row, textOf, type } from '../../../testing/render-app.tsx'
 import { messageStore } from '../../../ui/messages.ts'
 
 const REQUEST = '0000001c000300090000000100046d696e650002076f72646572730001000000'
@@ -27,14 +26,14 @@ const announced = (): string => messageStore.getState().announced.text
 
 /** Waits for the verdict, and for the code of the line. */
 async function settle(): Promise<void> {
-  await act(() => pasteStore.getState().settled())
+  await act(() => shownPaste().settled())
   await waitFor(() => expect(verdict().getAttribute('aria-busy')).toBe('false'))
   await act(() => vi.dynamicImportSettled())
 }
 
 async function paste(text: string, width = 1440, height = 900) {
   const user = await renderApp('?paste', { width, height })
-  await act(() => Promise.resolve().then(() => pasteStore.getState().setText(text, true)))
+  await act(() => Promise.resolve().then(() => shownPaste().change({ input: text, pasted: 'all' })))
   await settle()
   return user
 }

@@ -5,17 +5,14 @@ import { describePrinted, specLabel } from '../../../../codec/index.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { type ShownBytes, useDocument } from '../../../document/shown-bytes.ts'
 import type { PeerFrame } from '../../../features/compare/compare-menu.tsx'
-import { pasteStore } from '../../../features/paste/paste-store.ts'
+import { type Paste, usePaste } from '../../../features/paste/paste.ts'
 import type { FoundFrame, InputResult, PasteItem } from '../../../workers/paste-types.ts'
-import { documentOf, withEdits } from '../frame-documents.ts'
 import { FramesPane } from '../frames-pane.tsx'
 import { ApiQuestion } from './api-question.tsx'
 import { isPair } from './describe-paste.ts'
 import { isFrameTheSubject } from './find-in-paste.ts'
-import { showFaults } from './live-paste.ts'
 import { goToConversation } from './pasted-conversation.tsx'
 import { PastedRecords } from './pasted-records.tsx'
-import { showText } from './shown-text.ts'
 import { useReports } from './use-reports.tsx'
 
 const MAX_PEERS = 8
@@ -30,6 +27,8 @@ interface SelectedFrameProps {
   readonly isStale: boolean
   /** Whether the next reading of the text will replace the frames, so that an edit of them would be lost. */
   readonly isLocked: boolean
+  /** Gets the frames whose verdict is final. */
+  readonly onJudged: (shown: readonly ShownBytes[]) => void
   /** Where the inspector goes, at the foot of the page. */
   readonly inspectorContainer: HTMLElement | null
 }
@@ -55,7 +54,8 @@ export function SelectedFrame(props: SelectedFrameProps) {
 }
 
 function Sides(props: SelectedFrameProps & Readonly<Record<'left' | 'right', number>>) {
-  const { found, selected, left, right, isStale, isLocked, inspectorContainer } = props
+  const { found, selected, left, right, isStale, isLocked, onJudged, inspectorContainer } = props
+  const paste = usePaste()
   const { frames } = found
   const [first, second] = [useShown(frames[left]!, isLocked), useShown(frames[right]!, isLocked)]
   const shown = useMemo(() => (left === right ? [first] : [first, second]), [left, right, first, second])
@@ -64,10 +64,7 @@ function Sides(props: SelectedFrameProps & Readonly<Record<'left' | 'right', num
     if (field?.document !== (selected === left ? first : second).document.id) clear()
   }, [first, second, selected, left])
   // "Decode as" applies to the frame that was used last.
-  const onCurrent = useCallback(
-    (index: number) => pasteStore.getState().select(index === 0 ? left : right),
-    [left, right],
-  )
+  const onCurrent = useCallback((index: number) => paste.select(index === 0 ? left : right), [paste, left, right])
   return (
     <FramesPane
       frames={left === right ? [frames[left]!] : [frames[left]!, frames[right]!]}
@@ -76,12 +73,12 @@ function Sides(props: SelectedFrameProps & Readonly<Record<'left' | 'right', num
       onCurrent={onCurrent}
       split={SPLIT}
       isStale={isStale}
-      isSubject={isFrameTheSubject()}
+      isSubject={isFrameTheSubject(paste)}
       prefersBoth={isPair(found)}
       menuItems={isPair(found) ? PAIR_ITEMS : []}
-      listPeers={() => listPeers(found, selected)}
+      listPeers={() => listPeers(paste, found, selected)}
       Question={ApiQuestion}
-      onJudged={showFaults}
+      onJudged={onJudged}
       useReports={useReports}
       wrapInspector={(inspector) => inspectorContainer && createPortal(inspector, inspectorContainer)}
     />
@@ -89,23 +86,24 @@ function Sides(props: SelectedFrameProps & Readonly<Record<'left' | 'right', num
 }
 
 /** The other frames of the selected one's API and side, with their edits. */
-function listPeers({ frames, items }: InputResult, selected: number): PeerFrame[] {
+function listPeers(paste: Paste, { frames, items }: InputResult, selected: number): PeerFrame[] {
+  const { withEdits } = paste.documents
   const { apiKey, side } = withEdits(frames[selected]!).spec
   const peers = items.flatMap(({ kind, index, ranges: [range] }, position) => {
     if (kind !== 'frame' || index === selected || apiKey === undefined) return []
     const { spec } = withEdits(frames[index]!)
     return spec.apiKey === apiKey && spec.side === side ? { index, range, position } : []
   })
-  const text = showText(pasteStore.getState())
+  const text = paste.showText()
   return peers.slice(0, MAX_PEERS).map(({ index, range, position }) => ({
     label: range ? `The frame in line ${text.linesOf(range)[0]}` : `Frame ${position + 1}`,
-    source: documentOf(frames[index]!).source(),
+    source: paste.documents.of(frames[index]!).source(),
     isEarlier: index < selected,
   }))
 }
 
 function useShown(frame: FoundFrame, isLocked: boolean): ShownBytes {
-  const document = documentOf(frame)
+  const document = usePaste().documents.of(frame)
   useLayoutEffect(() => {
     if (!isLocked) return undefined
     document.store.setState({ lockReason: LOCK_REASON })

@@ -1,13 +1,11 @@
 /** The edits of a stored paste. Its text is read again when it is opened, and another release may find other frames. */
 import { crc32c, hexText, sameBytes } from '../../../../codec/index.ts'
 import type { DocumentSource } from '../../../document/source.ts'
-import { pasteStore } from '../../../features/paste/paste-store.ts'
+import type { Paste } from '../../../features/paste/paste.ts'
 import { warn } from '../../../ui/messages.ts'
 import { save } from '../../../ui/save-bytes.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
-import { documentOf, knownDocument } from '../frame-documents.ts'
 import { appendLines } from './insert-text.ts'
-import { pasteHistory } from './paste-history.ts'
 
 export interface EditedFrame extends DocumentSource {
   readonly index: number
@@ -15,20 +13,24 @@ export interface EditedFrame extends DocumentSource {
   readonly found: number
 }
 
-export const listEdits = (frames: readonly FoundFrame[]): EditedFrame[] =>
+export const listEdits = ({ documents }: Paste, frames: readonly FoundFrame[]): EditedFrame[] =>
   frames.flatMap((frame, index) => {
-    const source = knownDocument(frame)?.source()
+    const source = documents.find(frame)?.source()
     const isEdited = source && (source.bytes !== frame.bytes || source.spec !== frame.spec || source.formats.size > 0)
     return isEdited ? { ...source, index, found: crc32c(frame.bytes) } : []
   })
 
 /** Gives the frames their edits, as one undo step. Returns the index that each edited frame has now, by its stored one. */
-export function applyEdits(edits: readonly EditedFrame[], frames: readonly FoundFrame[]): ReadonlyMap<number, number> {
+export function applyEdits(
+  paste: Paste,
+  edits: readonly EditedFrame[],
+  frames: readonly FoundFrame[],
+): ReadonlyMap<number, number> {
   const places = new Map<number, number>()
   if (edits.length === 0) return places
   const unclaimed: (number | undefined)[] = frames.map(({ bytes }) => crc32c(bytes))
   let shift = 0
-  pasteHistory().group(() => {
+  paste.history.group(() => {
     for (const { index, found, ...source } of edits) {
       // Equal frames keep their order, and a newer release usually finds more frames.
       const later = unclaimed.indexOf(found, index + shift)
@@ -37,7 +39,7 @@ export function applyEdits(edits: readonly EditedFrame[], frames: readonly Found
       unclaimed[place] = undefined
       shift = place - index
       places.set(index, place)
-      const document = documentOf(frames[place]!)
+      const document = paste.documents.of(frames[place]!)
       const { bytes } = document.source()
       // Without other bytes, it only says how the frame is read, as a link does.
       if (sameBytes(source.bytes, bytes)) document.restore({ ...source, bytes })
@@ -48,17 +50,17 @@ export function applyEdits(edits: readonly EditedFrame[], frames: readonly Found
 }
 
 /** Hands over the edited bytes of frames that are no longer found, which the next autosave would lose. */
-export function rescueEdits(edits: readonly EditedFrame[], frames: readonly FoundFrame[]): void {
+export function rescueEdits(paste: Paste, edits: readonly EditedFrame[], frames: readonly FoundFrame[]): void {
   const lost = edits.filter(
     ({ bytes, found }) => crc32c(bytes) !== found && !frames.some((frame) => sameBytes(frame.bytes, bytes)),
   )
   if (lost.length === 0) return
   const lead = 'A frame that you edited is read differently now.'
-  if (pasteStore.getState().file) {
+  if (paste.state.file) {
     const run = (): void => lost.forEach(({ bytes, index }) => save(bytes, `edited-frame-${index + 1}.bin`))
     warn(lead, { actions: [{ label: 'Save the edited bytes', run }] })
   } else {
-    appendLines(lost.map(({ bytes }) => hexText(bytes)).join('\n'))
+    appendLines(paste, lost.map(({ bytes }) => hexText(bytes)).join('\n'))
     warn(`${lead} Your edited bytes are added at the end of the text.`)
   }
 }

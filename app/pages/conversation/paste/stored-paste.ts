@@ -1,21 +1,19 @@
 /** Preserves a paste and its edits: in memory while the user visits other pages, and in the browser's storage. */
 import { formatNumber, plural, specLabel, sumOf, visibleText } from '../../../../codec/index.ts'
 import { createAutosave, type DocumentSnapshot } from '../../../document/autosave.ts'
-import type { UndoHistory } from '../../../document/history.ts'
-import { documentHasSecrets } from '../../../document/secret-content.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { claimDocument, storedDocuments } from '../../../features/recent/site-storage.ts'
 import { renameDocument } from '../../../features/recent/open-documents.ts'
-import { EMPTY_PASTE, findSelectedItem, pasteStore, type Pasted } from '../../../features/paste/paste-store.ts'
+import { activate } from '../../../features/paste/active-paste.ts'
+import { findSelectedItem } from '../../../features/paste/paste-items.ts'
+import { Paste, type Pasted } from '../../../features/paste/paste.ts'
 import { reloadSample } from '../../../features/paste/samples.ts'
 import { isRetyped } from '../../../features/paste/text-change.ts'
 import { PASTE_HREF, type Visit } from '../../../routing/router.ts'
 import { foreignProtocolName } from '../../../text/foreign-protocol.ts'
 import { flushWrites } from '../../../ui/flush-writes.ts'
 import { countRecords, type FoundFrame, type InputResult } from '../../../workers/paste-types.ts'
-import { documentOf, knownDocument, onFrameEdit } from '../frame-documents.ts'
 import { dropLinkOnChange, findUrlBytes, showLink } from './linked-paste.ts'
-import { createPasteHistory, pasteHistory, recordIn } from './paste-history.ts'
 import { applyEdits, type EditedFrame, listEdits, rescueEdits } from './stored-edits.ts'
 
 /** Since version 2, a text is a string. Before, it was a Blob, which WebKit's private windows do not store. */
@@ -35,50 +33,42 @@ interface StoredPaste extends Pick<Pasted, 'form' | 'selected'> {
 }
 
 interface OpenPaste {
-  pasted: Pasted
+  readonly paste: Paste
   /** The path of the selected field of the selected frame. */
   field?: string | undefined
-  readonly history: UndoHistory
   readonly autosave: () => void
 }
 
 /** The pastes of this tab, by document id. */
 const open = new Map<string, OpenPaste>()
-let shown: OpenPaste | undefined
 
-onFrameEdit((edited) => {
-  for (const { pasted, autosave } of open.values())
-    if (pasted.found?.frames.some((frame) => knownDocument(frame) === edited)) autosave()
-})
+export const pasteOf = ({ document, handover }: Visit): Paste =>
+  open.get(document)?.paste ?? (handover.paste instanceof Paste ? handover.paste : new Paste())
 
 /**
- * Shows the paste of a visit, and stores it after each change. `onReady` is called once it is known what to show,
+ * Opens the paste of a visit, and stores it after each change. `onReady` is called once it is known what to show,
  * and `onRead` once that is read and has its edits. Returns a cleanup function.
  */
-export function syncPaste(
-  { document, isReturn, handover }: Visit,
-  onReady: () => void,
-  onRead: () => void,
-): () => void {
+export function syncPaste(paste: Paste, visit: Visit, onReady: () => void, onRead: () => void): () => void {
+  const { document, isReturn, handover } = visit
   const known = open.get(document)
-  const history = known?.history ?? createPasteHistory()
   const visiting = new AbortController()
   const { signal } = visiting
-  const stops = [recordIn(history)]
+  const stops: (() => void)[] = []
   const autosave = (readAt?: number): void => {
     if (signal.aborted) return
-    stops.push(autosaveShownPaste(document, readAt), dropLinkOnChange(history))
-    const { text, settled } = pasteStore.getState()
-    if (isReturn) reloadSample(text)
-    void settled().then(() => signal.aborted || onRead())
+    stops.push(saveSelectedField(known ?? createOpenPaste(paste, document, readAt)), dropLinkOnChange(paste))
+    if (isReturn) reloadSample(paste.state.text)
+    void paste.settled().then(() => signal.aborted || onRead())
   }
+  if (known && isReturn) paste.reopen()
+  if (!known && !isReturn && !handover.paste) showLink(paste)
+  activate(paste)
   if (known || !isReturn) {
-    if (known) pasteStore.getState().restore(known.pasted)
-    else if (!handover.hasPaste) showLink(signal)
-    selectField(known?.field)
+    selectField(paste, known?.field)
     autosave()
     onReady()
-  } else void restorePaste(document, onReady, signal).then(autosave)
+  } else void restorePaste(paste, document, onReady, signal).then(autosave)
   return () => {
     visiting.abort()
     for (const stop of stops) stop()
@@ -87,56 +77,46 @@ export function syncPaste(
 
 /** Whether the visit shows what the prerendered page does. */
 export const startsEmpty = ({ id, isReturn, handover }: Visit): boolean =>
-  id === 0 && !isReturn && !handover.hasPaste && !findUrlBytes()
+  id === 0 && !isReturn && !handover.paste && !findUrlBytes()
 
-function autosaveShownPaste(document: string, readAt: number | undefined): () => void {
-  const known = open.get(document)
-  const one = known ?? createOpenPaste(document, readAt)
-  shown = one
-  if (!known && readAt === undefined) one.autosave()
+/** The selection belongs to the page, so it is followed only during a visit. Returns a cleanup function. */
+function saveSelectedField(one: OpenPaste): () => void {
+  const { paste } = one
   const save = (): void => {
-    const [now, before, field] = [pasteStore.getState(), one.pasted, findSelectedField()]
-    // Until a text is read, its secrets are not known.
-    if (now.status !== 'read' && now.status !== 'empty') return
-    if (field === one.field && STORED_KEYS.every((key) => now[key] === before[key])) return
-    Object.assign(one, { pasted: now, field })
+    const field = findSelectedField(paste)
+    if (field === one.field || !isSettled(paste.state)) return
+    one.field = field
     one.autosave()
-    // A reload can come at once, and browsers do not wait for a write that begins then.
-    if (!isRetyped(before.text, now.text) || before.found === null) setTimeout(() => void flushWrites())
   }
-  const stops = [pasteStore.subscribe(save), selectionStore.subscribe(save)]
-  return () => {
-    for (const stop of stops) stop()
-  }
+  const stops = [paste.store.subscribe(save), selectionStore.subscribe(save)]
+  return () => stops.forEach((stop) => stop())
 }
 
-const STORED_KEYS = ['found', 'selected', 'selectedError'] as const
+/** Until a text is read, its secrets are not known. */
+const isSettled = ({ status }: Pasted): boolean => status === 'read' || status === 'empty'
 
-function findSelectedFrame(): FoundFrame | undefined {
-  const { found, selected } = pasteStore.getState()
-  return found?.frames[selected]
+const STORED_KEYS = ['found', 'selected', 'selectedError', 'revision'] as const
+
+function findSelectedField({ state, documents }: Paste): string | undefined {
+  const [frame, field] = [state.found?.frames[state.selected], selectionStore.getState().selected]
+  return frame && field?.document === documents.find(frame)?.id ? field?.path : undefined
 }
 
-function findSelectedField(): string | undefined {
-  const [frame, field] = [findSelectedFrame(), selectionStore.getState().selected]
-  return frame && field?.document === knownDocument(frame)?.id ? field?.path : undefined
+function selectField({ state, documents }: Paste, path: string | undefined): void {
+  const frame = state.found?.frames[state.selected]
+  if (frame && path !== undefined) selectionStore.getState().select(documents.of(frame).id, path, 'page')
 }
 
-function selectField(path: string | undefined): void {
-  const frame = findSelectedFrame()
-  if (frame && path !== undefined) selectionStore.getState().select(documentOf(frame).id, path, 'page')
-}
-
-function createOpenPaste(first: string, readAt: number | undefined): OpenPaste {
+function createOpenPaste(paste: Paste, first: string, readAt: number | undefined): OpenPaste {
+  let settled = paste.state
   const one: OpenPaste = {
-    pasted: pasteStore.getState(),
-    field: findSelectedField(),
-    history: pasteHistory(),
+    paste,
+    field: findSelectedField(paste),
     autosave: createAutosave(first, {
       documents: storedDocuments,
       ...(readAt !== undefined && { readAt }),
       claim: claimDocument,
-      draft: () => createSnapshot(one),
+      draft: () => createSnapshot(one, settled),
       rename() {
         const document = renameDocument(first)
         open.set(document, one)
@@ -144,20 +124,26 @@ function createOpenPaste(first: string, readAt: number | undefined): OpenPaste {
       },
     }),
   }
+  paste.store.subscribe((now) => {
+    if (!isSettled(now) || STORED_KEYS.every((key) => now[key] === settled[key])) return
+    const isPasted = settled.found === null || (settled.text !== now.text && !isRetyped(settled.text, now.text))
+    settled = now
+    one.autosave()
+    // A reload can come at once, and browsers do not wait for a write that begins then.
+    if (isPasted) setTimeout(() => void flushWrites())
+  })
   open.set(first, one)
+  if (readAt === undefined) one.autosave()
   return one
 }
 
 /** The snapshot to store: null if nothing was read, `secret` if it must not be stored. */
-function createSnapshot(one: OpenPaste): DocumentSnapshot | null | 'secret' {
-  const { text, file, form, linkedForm, part, found, selected, selectedError, status } = one.pasted
-  const frames = found?.frames ?? []
-  const states = frames.map((frame) => knownDocument(frame)?.store.getState())
-  const hasSecrets = found?.hasSecrets === true || states.some((state) => state && documentHasSecrets(state))
-  if (one === shown) pasteStore.setState({ hasSecrets })
-  if (hasSecrets) return 'secret'
+function createSnapshot({ paste, field }: OpenPaste, pasted: Pasted): DocumentSnapshot | null | 'secret' {
+  const { text, file, form, linkedForm, part, found, selected, selectedError, status } = pasted
+  if (paste.documents.hasSecrets(found)) return 'secret'
   if (!found || status !== 'read') return null
-  const edited = listEdits(frames)
+  const { frames } = found
+  const edited = listEdits(paste, frames)
   const input = file ?? (text === '' ? frames[0]! : text)
   const content: StoredPaste = {
     version: VERSION,
@@ -167,7 +153,7 @@ function createSnapshot(one: OpenPaste): DocumentSnapshot | null | 'secret' {
     part,
     selected,
     selectedError,
-    field: one.field,
+    field,
     edited,
   }
   return {
@@ -202,45 +188,51 @@ function describeRecords(frames: readonly FoundFrame[]): string {
 }
 
 /** Restores the stored paste on a return visit. Resolves to the time of its last change. */
-async function restorePaste(document: string, onReady: () => void, signal: AbortSignal): Promise<number | undefined> {
-  const { restore, show, settled } = pasteStore.getState()
-  restore(EMPTY_PASTE)
+async function restorePaste(
+  paste: Paste,
+  document: string,
+  onReady: () => void,
+  signal: AbortSignal,
+): Promise<number | undefined> {
   const stored = await storedDocuments.read(document)
   const hasLeft = (): boolean => signal.aborted
   if (hasLeft()) return undefined
   const content = stored && parseStoredPaste(stored.content)
   // Meanwhile the user may have pasted something else.
-  if (!content || pasteStore.getState().status !== 'empty') {
-    if (pasteStore.getState().status === 'empty') showLink(signal)
+  if (!content || paste.state.status !== 'empty') {
+    if (paste.state.status === 'empty') showLink(paste)
     onReady()
     return undefined
   }
   const { input, form, linkedForm = null, part = null } = content
-  const restoreText = (text: string): void =>
-    restore({ ...EMPTY_PASTE, status: 'reading', form, linkedForm, part, text })
+  const restoreText = (text: string): void => paste.restore({ status: 'reading', form, linkedForm, part, text })
   if (typeof input === 'string') restoreText(input)
-  else if (!(input instanceof Blob)) show(input)
-  else if (input instanceof File) restore({ ...EMPTY_PASTE, status: 'reading', form, file: input })
+  else if (!(input instanceof Blob)) paste.restoreFrame(input)
+  else if (input instanceof File) paste.restore({ status: 'reading', form, file: input })
   else restoreText(await input.text())
   onReady()
-  const { text } = pasteStore.getState()
-  await settled()
-  if (!hasLeft()) restoreView(content, text)
+  const { text } = paste.state
+  await paste.settled()
+  if (!hasLeft()) restoreView(paste, content, text)
   return stored.info.changedAt
 }
 
 /** Gives the frames of a stored `text` their edits and the selection, once it is read. */
-function restoreView({ edited, selectedError = null, field, ...stored }: StoredPaste, text: string): void {
-  const { found, text: now } = pasteStore.getState()
+function restoreView(
+  paste: Paste,
+  { edited, selectedError = null, field, ...stored }: StoredPaste,
+  text: string,
+): void {
+  const { found, text: now } = paste.state
   if (!found) return
-  const places = applyEdits(edited, found.frames)
+  const places = applyEdits(paste, edited, found.frames)
   // What was pasted meanwhile stays selected.
   if (now !== text) return
   const selection = { selected: places.get(stored.selected) ?? stored.selected, selectedError }
-  if (findSelectedItem(found.items, selection)) pasteStore.setState(selection)
-  selectField(field)
+  if (findSelectedItem(found.items, selection)) paste.select(selection.selected, selectedError)
+  selectField(paste, field)
   const unplaced = edited.filter(({ index }) => !places.has(index))
-  rescueEdits(unplaced, found.frames)
+  rescueEdits(paste, unplaced, found.frames)
 }
 
 /** Validates stored content; undefined if it has another shape, as from another release. */

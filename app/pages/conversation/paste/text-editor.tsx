@@ -10,19 +10,16 @@ import {
   useRef,
   useState,
 } from 'react'
-import { useStore } from 'zustand'
+import { type StoreApi, useStore } from 'zustand'
 import { formatCount, formatNumber, type Range, visibleText } from '../../../../codec/index.ts'
 import { schemaStore } from '../../../document/schema-store.ts'
 import { selectionStore } from '../../../document/selection.ts'
+import type { ShownBytes } from '../../../document/shown-bytes.ts'
 import { withLineFeeds } from '../../../features/paste/accept-input.ts'
 import { PASTE_FIELD_PROPS } from '../../../features/paste/paste-box.tsx'
-import {
-  findSelectedItem,
-  listItemsIn,
-  type Pasted,
-  pasteStore,
-  usePaste,
-} from '../../../features/paste/paste-store.ts'
+import { findSelectedItem, listItemsIn } from '../../../features/paste/paste-items.ts'
+import { type Paste, type Pasted, usePaste, usePasteState } from '../../../features/paste/paste.ts'
+import type { ShownText } from '../../../features/paste/shown-text.ts'
 import { selectText } from '../../../features/paste/recognised.tsx'
 import { PASTE_FIELD, showPasteBox } from '../../../features/paste/show-paste-box.ts'
 import { Button } from '../../../ui/button.tsx'
@@ -33,12 +30,9 @@ import { Splitter } from '../../../ui/splitter.tsx'
 import { useView } from '../../../ui/view-store.ts'
 import { type InputResult, MAX_MARKED_TEXT, type PasteItem } from '../../../workers/paste-types.ts'
 import { readInWorker } from '../../../workers/run-job.ts'
-import { documentOf } from '../frame-documents.ts'
 import { hasList } from './describe-paste.ts'
 import { changeText, findBox, placePaste, undoInBox } from './insert-text.ts'
-import { commitText, faultStore } from './live-paste.ts'
 import { layoutInText, MarkedText } from './marked-text.tsx'
-import { type ShownText, showText, useFrameEdits } from './shown-text.ts'
 import { byteAtCharacter } from './text-ranges.ts'
 import './text-editor.css'
 
@@ -46,25 +40,30 @@ interface TextEditorProps {
   readonly shown: Pasted | null
   /** The selected item. */
   readonly item: PasteItem | undefined
+  /** The frames on screen that have a fault. A store, so that a new verdict draws only the text again. */
+  readonly faults: StoreApi<readonly ShownBytes[]>
+  /** Whether the user was typing in another page's box. */
+  readonly isTyping: boolean
   /** Shown inside the box, below the text. */
   readonly children: ReactNode
 }
 
-export function TextEditor({ shown, item, children }: TextEditorProps) {
-  useFrameEdits()
-  const inBox = showText(usePaste((state) => state))
+export function TextEditor({ shown, item, faults, isTyping, children }: TextEditorProps) {
+  const paste = usePaste()
+  const faulty = useStore(faults)
+  const inBox = paste.showText(usePasteState((state) => state))
   const { text } = inBox
   const isOriginal = inBox.outdated.length > 0 && text !== ''
-  const isEmpty = usePaste(({ status }) => status === 'empty')
-  const awaitsFrames = usePaste(({ status, found }) => status === 'reading' && !found)
-  const hasSecrets = usePaste((now) => now.found !== null && (now.found.hasSecrets || now.hasSecrets))
+  const isEmpty = usePasteState(({ status }) => status === 'empty')
+  const awaitsFrames = usePasteState(({ status, found }) => status === 'reading' && !found)
+  const hasSecrets = usePasteState(({ found }) => paste.documents.hasSecrets(found))
   const secretsShown = useView((view) => view.secretsShown)
-  const [isRevealed, setRevealed] = useState(() => pasteStore.getState().isTyping)
+  const [isRevealed, setRevealed] = useState(isTyping)
   const [isOpen, setOpen] = useState(isRevealed)
   const [isJustPasted, setJustPasted] = useState(!isRevealed)
   const selection = useTextSelection()
   const scroller = useRef<HTMLDivElement>(null)
-  const isCut = useFittedHeight(scroller, shown, isOpen) || text.length > MAX_MARKED_TEXT
+  const isCut = useFittedHeight(scroller, shown, isOpen, faulty) || text.length > MAX_MARKED_TEXT
   const unmarked = text.length > MAX_MARKED_TEXT && item?.kind === 'error' ? item.ranges[0] : undefined
   useEffect(() => showUnmarked(unmarked), [unmarked])
   if (hasSecrets && !secretsShown && !isRevealed)
@@ -75,7 +74,7 @@ export function TextEditor({ shown, item, children }: TextEditorProps) {
           id={PASTE_FIELD}
           variant="line"
           ref={takeLostFocus}
-          onKeyDown={undoOnKey}
+          onKeyDown={(event) => undoOnKey(paste, event)}
           onClick={() => setRevealed(true)}
         >
           Show text
@@ -84,7 +83,7 @@ export function TextEditor({ shown, item, children }: TextEditorProps) {
     )
   const onClick = ({ currentTarget: { selectionStart, selectionEnd } }: MouseEvent<HTMLTextAreaElement>): void => {
     setJustPasted(false)
-    if (selectionStart === selectionEnd) selectAt(inBox, selectionStart)
+    if (selectionStart === selectionEnd) selectAt(paste, inBox, selectionStart, faulty)
   }
   const onInput = ({ inputType, data }: InputEvent): void => {
     const isKeystroke = data?.length === 1 || /^deleteContent|^insertLineBreak/.test(inputType)
@@ -101,7 +100,9 @@ export function TextEditor({ shown, item, children }: TextEditorProps) {
     >
       <div ref={scroller} className={text.length > MAX_MARKED_TEXT ? 'text-editor is-plain' : 'text-editor'}>
         <div>
-          {text.length <= MAX_MARKED_TEXT && !isEmpty && <MarkedText text={text} pasted={shown} item={item} />}
+          {text.length <= MAX_MARKED_TEXT && !isEmpty && (
+            <MarkedText text={text} pasted={shown} item={item} faulty={faulty} />
+          )}
           <PasteField
             value={text}
             autoFocus={isRevealed || isEmpty}
@@ -148,23 +149,22 @@ function showUnmarked(range: Range | undefined): void {
 }
 
 /** Selects the field that has a character, or else what was found there or on its line. */
-function selectAt(shown: ShownText, at: number): void {
+function selectAt(paste: Paste, shown: ShownText, at: number, faulty: readonly ShownBytes[]): void {
   const { text, found, move } = shown
   if (!found) return
-  const paste = pasteStore.getState()
   const byte = byteAtCharacter(shown, at)
   if (byte) {
     const frame = found.frames[byte.index]!
-    const layout = layoutInText(shown, frame)
+    const layout = layoutInText(shown, frame, faulty)
     paste.select(byte.index)
-    selectionStore.getState().select(documentOf(frame).id, layout.path(layout.at(byte.offset)), 'inspector')
+    selectionStore.getState().select(paste.documents.of(frame).id, layout.path(layout.at(byte.offset)), 'inspector')
     return
   }
   const items = found.items.map((item) => ({ ...item, ranges: item.ranges.map(move) }))
   const line = { start: text.lastIndexOf('\n', at - 1) + 1, end: `${text}\n`.indexOf('\n', at) }
   // The last one, because a run of records can reach across the line of an error.
   const item = listItemsIn(items, { start: at, end: at + 1 }).at(-1) ?? listItemsIn(items, line).at(-1)
-  if (item && item !== findSelectedItem(items, paste)) paste.selectItem(item)
+  if (item && item !== findSelectedItem(items, paste.state)) paste.selectItem(item)
 }
 
 /** A text above a list or an explanation gets a third of the window's height beyond this. */
@@ -195,9 +195,13 @@ const TextSplitter = () => (
  * Lets the text grow by the room that grid and tree do not need. That is measured for each new text, verdict and size of
  * the window, so selecting and unfolding move nothing. Returns whether some of the text is out of view.
  */
-function useFittedHeight(scroller: RefObject<HTMLElement | null>, shown: Pasted | null, isOpen: boolean): boolean {
+function useFittedHeight(
+  scroller: RefObject<HTMLElement | null>,
+  shown: Pasted | null,
+  isOpen: boolean,
+  faulty: readonly ShownBytes[],
+): boolean {
   const [isCut, setCut] = useState(false)
-  const faulty = useStore(faultStore, (state) => state.faulty)
   useEffect(() => {
     const box = scroller.current
     if (!box) return
@@ -266,7 +270,8 @@ const SELECTION_DELAY_MS = 150
 
 /** Offers to decode the selected characters, if they hold bytes and are not what is decoded already. */
 function SelectionOffer({ text, start, end }: Range & { readonly text: string }) {
-  const part = usePaste((state) => state.part)
+  const paste = usePaste()
+  const part = usePasteState((state) => state.part)
   const selected = text.slice(start, end)
   const isNew = selected.trim() !== text.slice(part?.start, part?.end).trim()
   const [read, setRead] = useState({ selected: '', size: 0 })
@@ -288,8 +293,7 @@ function SelectionOffer({ text, start, end }: Range & { readonly text: string })
   }, [selected, isNew])
   if (!isNew || read.selected !== selected || read.size === 0) return null
   const choose = (): void => {
-    commitText()
-    pasteStore.getState().choosePart({ start, end })
+    paste.change({ part: { start, end }, form: null })
     findBox()?.setSelectionRange(start, start)
     showPasteBox()
   }
@@ -303,15 +307,16 @@ function SelectionOffer({ text, start, end }: Range & { readonly text: string })
   )
 }
 
-function undoOnKey(event: KeyboardEvent): void {
+function undoOnKey(paste: Paste, event: KeyboardEvent): void {
   const direction = undoDirection(event)
   if (!direction) return
   event.preventDefault()
-  undoInBox(direction === 'redo')
+  undoInBox(paste, direction === 'redo')
 }
 
 function PasteField(props: ComponentProps<'textarea'>) {
-  const file = usePaste((state) => state.file)
+  const paste = usePaste()
+  const file = usePasteState((state) => state.file)
   const element = useRef<HTMLTextAreaElement>(null)
   const replaced = useRef<Range>(undefined)
   // React's `onBeforeInput` is another event, which not all browsers fire for a paste.
@@ -321,19 +326,19 @@ function PasteField(props: ComponentProps<'textarea'>) {
       // From the browser's menu.
       if (event.inputType.startsWith('history')) {
         event.preventDefault()
-        return undoInBox(event.inputType === 'historyRedo')
+        return undoInBox(paste, event.inputType === 'historyRedo')
       }
       const at = { start: box.selectionStart, end: box.selectionEnd }
       const isInsertion = event.inputType === 'insertText' || event.inputType === 'insertFromPaste'
       const added = isInsertion ? withLineFeeds(event.data ?? '') : ''
-      if (placePaste(box, added)) return event.preventDefault()
+      if (placePaste(paste, box, added)) return event.preventDefault()
       replaced.current = isInsertion ? at : undefined
       // The same text again fires no change, but is a new attempt.
-      if (added === box.value && at.end - at.start === added.length && isInsertion) changeText(added, at)
+      if (added === box.value && at.end - at.start === added.length && isInsertion) changeText(paste, added, at)
     }
     box.addEventListener('beforeinput', onBeforeInput)
     return () => box.removeEventListener('beforeinput', onBeforeInput)
-  }, [])
+  }, [paste])
   return (
     <textarea
       translate="no"
@@ -345,9 +350,9 @@ function PasteField(props: ComponentProps<'textarea'>) {
           : 'Paste text, or drop files here'
       }
       aria-describedby="paste-found"
-      onKeyDown={undoOnKey}
+      onKeyDown={(event) => undoOnKey(paste, event)}
       onChange={({ target }) => {
-        changeText(target.value, replaced.current)
+        changeText(paste, target.value, replaced.current)
         replaced.current = undefined
       }}
       {...props}

@@ -1,7 +1,7 @@
 /** Maps between the fields of a frame and the characters of the text that it was read from. */
 import { isInputProblem, itemAt, type Layout, type Range } from '../../../../codec/index.ts'
 import type { FoundFrame, InputResult } from '../../../workers/paste-types.ts'
-import type { ShownText } from './shown-text.ts'
+import type { ShownText } from '../../../features/paste/shown-text.ts'
 
 /** The characters of some bytes of a frame. Neighbours with only a separator between them are one range. */
 export function rangesOfBytes({ text, spansOf }: ShownText, frame: FoundFrame, bytes: Range): Range[] {

@@ -2,7 +2,7 @@
 import { useEffect, useEffectEvent } from 'react'
 import { type FrameReport, specLabel } from '../../../../codec/index.ts'
 import type { ByteDocument } from '../../../document/byte-document.ts'
-import { usePaste } from '../../../features/paste/paste-store.ts'
+import { usePaste, usePasteState } from '../../../features/paste/paste.ts'
 import { LOW, NARROW, useMedia } from '../../../ui/use-media.ts'
 import { titleOfCause } from '../../../viewer/diagnosis/mistakes.ts'
 import { selectOnArrival } from '../../../viewer/diagnosis/select-on-arrival.ts'
@@ -10,11 +10,10 @@ import type { JudgedFrame } from '../../../viewer/diagnosis/use-verdicts.ts'
 import type { ReportOptions } from '../frames-pane.tsx'
 import { useReportLines } from '../use-report-lines.tsx'
 import { hasList } from './describe-paste.ts'
-import { liveStore } from './live-paste.ts'
 import { useAnnouncement } from './use-announcement.ts'
 
 export function useReports(frames: readonly JudgedFrame[], { current, isBoth }: ReportOptions): readonly JudgedFrame[] {
-  const isInList = usePaste(({ found }) => found !== null && hasList(found))
+  const isInList = usePasteState(({ found }) => found !== null && hasList(found))
   const showsLabels = !useMedia(NARROW) && !isInList
   const { reported, report } = useReportLines(frames, { current, isBoth, showsLabels })
   useArrivalOnError(frames[current]!, report)
@@ -29,11 +28,12 @@ const arrived = new WeakSet<ByteDocument>()
 function useArrivalOnError(frame: JudgedFrame, report: FrameReport | undefined): void {
   const { shown, partner, isPending, isStale, mismatches } = frame
   const { document } = shown
+  const paste = usePaste()
   const arrive = useEffectEvent((): void => {
     const isFirstSight = !arrived.has(document)
     for (const one of [document, partner]) if (one) arrived.add(one)
     const error = report?.errors[0]
-    if (!isFirstSight || !error || error.isRoutine || mismatches || liveStore.getState().isTyped) return
+    if (!isFirstSight || !error || error.isRoutine || mismatches || paste.state.isTyped) return
     // There, the field would be out of sight, or would scroll the text away.
     const scrollsAsWhole = [NARROW, LOW].some((query) => matchMedia(query).matches)
     if (!scrollsAsWhole) selectOnArrival(document, partner, report.layout.path(error.row))

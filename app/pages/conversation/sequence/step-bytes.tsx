@@ -6,7 +6,7 @@ import { useConversationState } from '../../../features/conversation/conversatio
 import { excerptLines } from '../../../viewer/fields/field-lines.ts'
 import { FieldsView } from '../../../viewer/fields/fields-view.tsx'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
-import { documentOf } from '../frame-documents.ts'
+import { useDocumentOf } from '../frame-documents.ts'
 
 type OpenFrame = (frame: number, path: string | undefined) => void
 
@@ -62,7 +62,7 @@ interface FrameBytesProps {
 }
 
 function FrameBytes({ title, label, frame, onOpenFrame }: FrameBytesProps) {
-  const document = documentOf(frame)
+  const document = useDocumentOf()(frame)
   const layout = useDocument(document, (state) => state.layout)
   const [chosen, setChosen] = useState<string>()
   const paths = pathsOf(label).join('\n')

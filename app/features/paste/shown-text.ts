@@ -1,20 +1,23 @@
 /**
  * The text that the box shows: the pasted one, with the edits of frames in plain hex written into it.
  *
- *     pasted text + the frames' documents --showText--> the box --a keystroke or paste--> the next pasted text
+ *     pasted text + the frames' documents --writeEdits--> the box --a keystroke or paste--> the next pasted text
  *
  * It is derived, and never stored. So it cannot disagree with those frames, and undoing an edit restores it exactly.
  */
-import { useSyncExternalStore } from 'react'
-import { hexEncode, isInputProblem, type Range, sameBytes, SourceText } from '../../../../codec/index.ts'
-import type { Pasted } from '../../../features/paste/paste-store.ts'
-import type { FoundFrame, InputResult } from '../../../workers/paste-types.ts'
-import { bytesNow, countFrameEdits, layoutNow, onFrameEdit } from '../frame-documents.ts'
+import { hexEncode, isInputProblem, type Range, SourceText } from '../../../codec/index.ts'
+import type { FoundFrame, InputResult } from '../../workers/paste-types.ts'
+import type { FrameDocuments } from './frame-documents.ts'
 import { rewriteHex } from './rewrite-hex.ts'
 
-export interface ShownText {
+/** A text, and what was found in it. */
+export interface ReadText {
   readonly text: string
   readonly found: InputResult | null
+}
+
+export interface ShownText extends ReadText {
+  readonly documents: FrameDocuments
   /** The edited frames whose text is no plain hex, and so still has their original bytes. */
   readonly outdated: readonly FoundFrame[]
   /** Start and end in `text` of each byte of a frame in turn. */
@@ -24,8 +27,6 @@ export interface ShownText {
   /** The first and last line of such a range, from 1. */
   readonly linesOf: (range: Range) => readonly [number, number]
 }
-
-type ReadText = Pick<Pasted, 'text' | 'found'>
 
 const chunkOf = ({ found }: ReadText, frame: FoundFrame) =>
   !found || isInputProblem(found.parsed) ? undefined : found.parsed.chunks[frame.chunk]
@@ -71,23 +72,8 @@ const HEX_DIGITS = /^[\da-f]*$/
 
 const withoutSeparators = (text: string): string => text.replace(/(?:#|\/\/|;|--).*|[\s,:"'`|-]/g, '').toLowerCase()
 
-const cache = new WeakMap<InputResult, { readonly edits: number; readonly shown: ShownText }>()
-
-export function showText({ text, found, status }: Pick<Pasted, 'text' | 'found' | 'status'>): ShownText {
-  // While a text is read, `found` is that of the one before.
-  if (!found || status !== 'read') return writeEdits({ text, found: null })
-  const edits = countFrameEdits()
-  if (cache.get(found)?.edits !== edits) cache.set(found, { edits, shown: writeEdits({ text, found }) })
-  return cache.get(found)!.shown
-}
-
-/** Renders the calling component again after each edit of a frame. */
-export const useFrameEdits = (): number => useSyncExternalStore(onFrameEdit, countFrameEdits, () => 0)
-
-function writeEdits(pasted: ReadText): ShownText {
-  const isEdited = (frame: FoundFrame): boolean =>
-    bytesNow(frame) !== frame.bytes && !sameBytes(bytesNow(frame), frame.bytes)
-  const edited = pasted.found?.frames.filter(isEdited) ?? []
+export function writeEdits(pasted: ReadText, documents: FrameDocuments): ShownText {
+  const edited = pasted.found?.frames.filter(documents.isEdited) ?? []
   const written = new Map<FoundFrame, readonly number[]>()
   const shifts: { readonly from: number; readonly by: number }[] = []
   let [text, from] = ['', 0]
@@ -95,7 +81,8 @@ function writeEdits(pasted: ReadText): ShownText {
     const spans = pastedSpans(pasted, frame)
     const moved: number[] = []
     text += pasted.text.slice(from, spans[0])
-    for (const { gap, digits } of rewriteHex({ text: pasted.text, spans, bytes: frame.bytes }, layoutNow(frame))) {
+    const cells = rewriteHex({ text: pasted.text, spans, bytes: frame.bytes }, documents.layoutOf(frame))
+    for (const { gap, digits } of cells) {
       text += gap + digits
       if (digits !== '') moved.push(text.length - 2, text.length)
     }
@@ -112,6 +99,7 @@ function writeEdits(pasted: ReadText): ShownText {
   return {
     text,
     found: pasted.found,
+    documents,
     outdated: edited.filter((frame) => !written.has(frame)),
     spansOf,
     move: ({ start, end }) => ({ start: shift(start), end: shift(end) }),

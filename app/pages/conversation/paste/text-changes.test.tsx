@@ -1,16 +1,14 @@
 /** The characters of a field in every text format, and the edits of frames while the text changes. */
-import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
 import { decodeAs } from '../../../../codec/index.ts'
-import { EMPTY_PASTE, pasteStore } from '../../../features/paste/paste-store.ts'
+import { Paste } from '../../../features/paste/paste.ts'
 import { PASTE_SAMPLES } from '../../../features/paste/sample-texts.ts'
 import { readInput } from '../../../workers/engine.ts'
-import { bytesNow, documentOf } from '../frame-documents.ts'
-import { followText, liveStore, undoDiscarding } from './live-paste.ts'
-import { createPasteHistory, recordIn, recordText, undoPaste } from './paste-history.ts'
-import { showText } from './shown-text.ts'
 import { ignoredRanges, rangesOfField } from './text-ranges.ts'
 
 const read = (text: string) => readInput(text, undefined, () => undefined)
+let paste = new Paste()
+beforeEach(() => void (paste = new Paste()))
 const HEX = '0000000b 0012 0000 00000007 0001 63'
 
 it.each([
@@ -32,7 +30,7 @@ it.each([
   const found = await read(text)
   const frame = found.frames[0]!
   const ranges = rangesOfField(
-    showText({ text, found, status: 'read' }),
+    paste.showText({ ...paste.state, text, found, status: 'read' }),
     frame,
     decodeAs(frame.bytes, frame.spec),
     'header.correlationId',
@@ -66,42 +64,37 @@ it('has samples of a sound exchange, a mistake, error messages, a batch and reco
   ])
 })
 
-beforeEach(() => recordIn(createPasteHistory()))
-afterEach(() => pasteStore.getState().restore(EMPTY_PASTE))
-
-async function type(text: string): Promise<void> {
-  recordText()
-  pasteStore.getState().restore({ ...EMPTY_PASTE, text, status: 'read', found: await read(text) })
+async function type(input: string): Promise<void> {
+  paste.change({ input })
+  await paste.settled()
 }
-const hasDiscarded = () => liveStore.getState().discarded !== undefined
-const shownFrame = () => liveStore.getState().shown!.found!.frames[0]!
+const hasDiscarded = () => paste.state.discarded !== undefined
+const shownFrame = () => paste.state.lastRead!.found!.frames[0]!
 
 it('keeps edits while their frame is unchanged, and restores those that are discarded', async () => {
-  onTestFinished(followText())
   const list = '[0, 0, 0, 11, 0, 18, 0, 0, 0, 0, 0, 7, 0, 1, 99]'
   await type(list)
   const bytes = shownFrame().bytes.with(-1, 0x64)
-  documentOf(shownFrame()).replace({ bytes })
+  paste.documents.of(shownFrame()).replace({ bytes })
   for (const text of [list.replace('99', '999'), `${list} # a note`]) {
     await type(text)
-    expect([bytesNow(shownFrame()), hasDiscarded()]).toEqual([bytes, false])
+    expect([paste.documents.bytesOf(shownFrame()), hasDiscarded()]).toEqual([bytes, false])
   }
   await type(list.replace('7', '8'))
-  expect(bytesNow(shownFrame())[11]).toBe(8)
-  undoDiscarding()
-  expect([bytesNow(shownFrame()), pasteStore.getState().text]).toEqual([bytes, `${list} # a note`])
+  expect(paste.documents.bytesOf(shownFrame())[11]).toBe(8)
+  paste.undoDiscarding()
+  expect([paste.documents.bytesOf(shownFrame()), paste.state.text]).toEqual([bytes, `${list} # a note`])
   expect(hasDiscarded()).toBe(false)
-  undoPaste(true)
-  expect([bytesNow(shownFrame())[11], hasDiscarded()]).toEqual([8, true])
+  paste.history.redo()
+  expect([paste.documents.bytesOf(shownFrame())[11], hasDiscarded()]).toEqual([8, true])
 })
 
 it('keeps a chosen API while a frame is retyped', async () => {
-  onTestFinished(followText())
   await type('0000000a 00000007 00000000 0000')
   const spec = { format: 'size+header+body', side: 'response', apiKey: 26, version: 1 } as const
-  documentOf(shownFrame()).replace({ spec })
+  paste.documents.of(shownFrame()).replace({ spec })
   await type('0000000a 00000007 00000000 0010')
-  expect(documentOf(shownFrame()).store.getState().spec).toEqual(spec)
+  expect(paste.documents.of(shownFrame()).store.getState().spec).toEqual(spec)
 })
 
 it.each([
@@ -111,12 +104,11 @@ it.each([
   ['0000000b # size\n0012 0000 00000007 0001 # length\n63', '', '0000000a # size\n0012 0000 00000007 0000 # length\n'],
   [`I sent this:\n${HEX}\nWhy?`, 'co', 'I sent this:\n0000000c 0012 0000 00000007 0002 636f\nWhy?'],
 ])('writes an edit into %j as that is written, and undo restores it', async (text, value, edited) => {
-  onTestFinished(followText())
   await type(text)
-  await documentOf(shownFrame()).edit({ op: 'set', path: 'header.clientId', value })
-  expect(showText(pasteStore.getState()).text).toBe(edited)
-  documentOf(shownFrame()).undo()
-  expect(showText(pasteStore.getState()).text).toBe(text)
+  await paste.documents.of(shownFrame()).edit({ op: 'set', path: 'header.clientId', value })
+  expect(paste.showText().text).toBe(edited)
+  paste.documents.of(shownFrame()).undo()
+  expect(paste.showText().text).toBe(text)
 })
 
 it('counts an error on both sides of a frame', async () => {
@@ -130,6 +122,9 @@ it('counts an error on both sides of a frame', async () => {
 it('writes no edit beside a note that would then be read as a byte', async () => {
   const text = '00 00 00 0f  15\n00 12  key\n00 00  version\n00 00 00 2a  42\n00 05  length\n68 65 6c 6c 6f  client'
   const found = await read(text)
-  await documentOf(found.frames[0]!).edit({ op: 'set', path: 'header.correlationId', value: 7 })
-  expect(showText({ text, found, status: 'read' })).toMatchObject({ text, outdated: [found.frames[0]] })
+  await paste.documents.of(found.frames[0]!).edit({ op: 'set', path: 'header.correlationId', value: 7 })
+  expect(paste.showText({ ...paste.state, text, found, status: 'read' })).toMatchObject({
+    text,
+    outdated: [found.frames[0]],
+  })
 })

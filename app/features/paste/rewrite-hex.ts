@@ -1,5 +1,5 @@
 /** Writes edited bytes into the hex that they came from. Spacing and case stay, and each note stays beside its field. */
-import { hexEncode, type Layout } from '../../../../codec/index.ts'
+import { hexEncode, type Layout } from '../../../codec/index.ts'
 
 interface WrittenHex {
   readonly text: string

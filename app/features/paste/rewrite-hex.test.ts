@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { decodeAs, hexDecode, hexEncode, utf8Encode } from '../../../../codec/index.ts'
+import { decodeAs, hexDecode, hexEncode, utf8Encode } from '../../../codec/index.ts'
 import { rewriteHex } from './rewrite-hex.ts'
 
 const SPEC = { format: 'body', apiKey: 18, version: 3 } as const

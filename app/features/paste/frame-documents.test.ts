@@ -11,14 +11,15 @@ import {
   utf8Encode,
 } from '../../../codec/index.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
-import { documentOf } from './frame-documents.ts'
+import { FrameDocuments } from './frame-documents.ts'
 
 it('masks a compressed batch of a log segment by the topic of its folder', async () => {
   const LZ4 = 3
   const bytes = await encodeRecords([{ attributes: LZ4, records: [{ key: null, value: utf8Encode('hunter2') }] }])
   const secretsOf = (topic: string) =>
     secretsIn(
-      documentOf({ bytes, spec: { format: 'recordset', topic } } as unknown as FoundFrame).store.getState().layout,
+      new FrameDocuments().of({ bytes, spec: { format: 'recordset', topic } } as unknown as FoundFrame).store.getState()
+        .layout,
     )
   expect(secretsOf('__cluster_metadata')).toEqual([{ start: 61, end: bytes.length }])
   expect(secretsOf('orders')).toEqual([])
@@ -30,7 +31,8 @@ it('masks an error message that repeats the secret of an earlier frame', async (
   const request = frame('request', { authBytes: utf8Encode('\0alice\0hunter22') })
   const { frames } = await findFrames(Buffer.concat([request, frame('response', { errorMessage: 'Not hunter22' })]))
   const masked: string[] = []
-  for await (const found of frames) masked.push(utf8Decode(maskSecrets(documentOf(found).store.getState().layout)))
+  for await (const found of frames)
+    masked.push(utf8Decode(maskSecrets(new FrameDocuments().of(found).store.getState().layout)))
   expect(masked).toHaveLength(2)
   expect(masked.join()).not.toContain('hunter22')
 })

@@ -1,0 +1,83 @@
+/** The editable documents of found frames. Each is created when its frame is first shown. */
+import { hasSecrets, type Layout, sameBytes, sameSpec, worstOf } from '../../../codec/index.ts'
+import { type ByteDocument, createByteDocument } from '../../document/byte-document.ts'
+import type { UndoHistory } from '../../document/history.ts'
+import { documentHasSecrets } from '../../document/secret-content.ts'
+import { formatsOf } from '../../document/source.ts'
+import type { FoundFrame, InputResult } from '../../workers/paste-types.ts'
+import { followHeader } from './chosen-spec.ts'
+
+/** A document's id must be unique in the page. */
+let lastId = 0
+
+export class FrameDocuments {
+  readonly #documents = new WeakMap<FoundFrame, ByteDocument>()
+
+  constructor(
+    private readonly history?: UndoHistory,
+    private readonly onEdit?: (document: ByteDocument) => void,
+  ) {}
+
+  /** The document of a frame; undefined if the frame has not been shown yet. */
+  find(frame: FoundFrame): ByteDocument | undefined {
+    return this.#documents.get(frame)
+  }
+
+  /** The document of a frame. It is created on first use, and keeps that history. */
+  of(frame: FoundFrame, history = this.history): ByteDocument {
+    const known = this.find(frame)
+    if (known) return known
+    const { bytes, spec, topics, printed } = frame
+    const made = createByteDocument(
+      { id: `frame-${String(++lastId)}`, bytes, spec, formats: formatsOf(frame), topics, printed },
+      { history, specAfter: followHeader },
+    )
+    this.#documents.set(frame, made)
+    made.store.subscribe((now, before) => {
+      if (now.bytes !== before.bytes || now.spec !== before.spec || now.formats !== before.formats) this.onEdit?.(made)
+    })
+    return made
+  }
+
+  /** Lets a frame that was found again, as it was or with its edits, continue its document from an earlier text. */
+  share(earlier: FoundFrame, frame: FoundFrame): void {
+    const document = this.of(earlier)
+    this.#documents.set(frame, document)
+    const { bytes, spec } = document.store.getState()
+    // Edits are detected by comparing these two by identity.
+    Object.assign(frame, {
+      bytes: sameBytes(frame.bytes, bytes) ? bytes : earlier.bytes,
+      spec: [spec, earlier.spec].find((one) => !('chosen' in one) && sameSpec(frame.spec, one)) ?? frame.spec,
+    })
+  }
+
+  readonly withEdits = (frame: FoundFrame): FoundFrame => {
+    const now = this.find(frame)?.store.getState()
+    if (!now || (now.bytes === frame.bytes && now.spec === frame.spec)) return frame
+    const { bytes, spec, layout } = now
+    return {
+      ...frame,
+      bytes,
+      spec,
+      worst: worstOf(layout.problems),
+      hasSecrets: frame.hasSecrets || hasSecrets(layout),
+    }
+  }
+
+  readonly bytesOf = (frame: FoundFrame): Uint8Array => this.find(frame)?.store.getState().bytes ?? frame.bytes
+
+  readonly layoutOf = (frame: FoundFrame): Layout => this.of(frame).store.getState().layout
+
+  /** Whether the bytes of a frame differ from those that were found. */
+  readonly isEdited = (frame: FoundFrame): boolean =>
+    this.bytesOf(frame) !== frame.bytes && !sameBytes(this.bytesOf(frame), frame.bytes)
+
+  /** Whether an input, or an edit of one of its frames, holds a password or a token. */
+  hasSecrets(found: InputResult | null): boolean {
+    const hasEditedSecrets = (frame: FoundFrame): boolean => {
+      const document = this.find(frame)
+      return document !== undefined && documentHasSecrets(document.store.getState())
+    }
+    return found !== null && (found.hasSecrets || found.frames.some(hasEditedSecrets))
+  }
+}

@@ -1,0 +1,317 @@
+/**
+ * One paste: its input, what was found in it, the selection, the frames' documents, and their one undo history. It touches
+ * no DOM, URL or storage.
+ *
+ *     change() -> history.record -> #read(), in the worker -> #publish(): carry the documents over, set the state
+ *     undo, redo, a link, the storage -> restore() ---------------^
+ *
+ * A step of the text restores the frames that were found in it, and with them the documents of the earlier steps.
+ */
+import { createContext, useContext } from 'react'
+import { useStore } from 'zustand'
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { InputForm, Range } from '../../../codec/index.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import { createHistory, type UndoHistory } from '../../document/history.ts'
+import { schemaStore } from '../../document/schema-store.ts'
+import type { FoundFrame, InputResult, PasteItem } from '../../workers/paste-types.ts'
+import { readInWorker } from '../../workers/run-job.ts'
+import { carryOver, updateTopics } from './carry-over.ts'
+import { FrameDocuments } from './frame-documents.ts'
+import {
+  countFound,
+  countMessages,
+  findMostImportant,
+  listAdded,
+  type PasteSelection,
+  selectionOf,
+} from './paste-items.ts'
+import { type ShownText, writeEdits } from './shown-text.ts'
+import { moveRanges } from './text-change.ts'
+
+/** How long a long text must stay unchanged before it is read. A short one is read after each keystroke. */
+const DEBOUNCE_MS = 250
+const MAX_SHORT_TEXT_LENGTH = 20_000
+
+/** What an undo step restores: the input, the result of reading it, and the selection. */
+export interface Pasted extends PasteSelection {
+  /** As it was typed or pasted. The page writes the frames' edits into what it shows of it. */
+  readonly text: string
+  /** Binary data that is too large to be shown as text, in place of a text. */
+  readonly file: File | null
+  /** The input format that the user chose; null to detect it. */
+  readonly form: InputForm | null
+  /** The input format that a link states. It holds until the text changes. */
+  readonly linkedForm: InputForm | null
+  /** The characters that the user chose to decode; null for the whole text. */
+  readonly part: Range | null
+  /** Whether the text was pasted in place of another, whose edits then do not apply to it. */
+  readonly isNew: boolean
+  readonly status: 'empty' | 'reading' | 'read' | 'stopped' | 'failed'
+  /** Why reading failed, as a sentence. */
+  readonly failure: string
+  /** The result for the current text; while that is being read, the result for the previous text. */
+  readonly found: InputResult | null
+}
+
+export interface PasteState extends Pasted {
+  /** The progress message while the input is being read. */
+  readonly step: string
+  /** The last text in which something was found. It stays on screen while a byte is half typed. */
+  readonly lastRead: Pasted | null
+  /** Whether `lastRead` came from editing the text before it, and not from pasting frames. */
+  readonly isTyped: boolean
+  /** How many requests and responses the last change has pasted; 0 if it was typed. */
+  readonly pastedFrames: number
+  /** The last edited frame that a change of the text has removed, until that is undone. */
+  readonly discarded: ByteDocument | undefined
+  /** Grows with each edit of a frame. */
+  readonly revision: number
+}
+
+/** What is left out stays. Texts and ranges are those of the box, which has the frames' edits. */
+export interface PasteChange extends Partial<Pick<Pasted, 'form' | 'part'>> {
+  readonly input?: string | File
+  /** What was pasted of the input. Its most important item is selected, and the chosen form and part are dropped. */
+  readonly pasted?: Range | 'all' | undefined
+  /** Keystrokes without a pause are one undo step. */
+  readonly isKeystroke?: boolean
+}
+
+const EMPTY: Pasted = {
+  text: '',
+  file: null,
+  form: null,
+  linkedForm: null,
+  part: null,
+  isNew: false,
+  status: 'empty',
+  failure: '',
+  found: null,
+  selected: 0,
+  selectedError: null,
+}
+
+const NO_LAST_CHANGE = { lastRead: null, isTyped: false, pastedFrames: 0, discarded: undefined }
+
+function toPasted(state: Pasted): Pasted {
+  const { text, file, form, linkedForm, part, isNew, status, failure, found, selected, selectedError } = state
+  return { text, file, form, linkedForm, part, isNew, status, failure, found, selected, selectedError }
+}
+
+export class Paste {
+  readonly #store = createStore<PasteState>()(() => ({ ...EMPTY, ...NO_LAST_CHANGE, step: '', revision: 0 }))
+  readonly #steps = createHistory()
+  /** Without `setState`: only the methods write. */
+  readonly store: Omit<StoreApi<PasteState>, 'setState'> = this.#store
+  readonly history: UndoHistory = {
+    ...this.#steps,
+    undo: () => this.#takeStep(this.#steps.undo),
+    redo: () => this.#takeStep(this.#steps.redo),
+  }
+  readonly documents = new FrameDocuments(this.history, (document) => this.#onEdit(document))
+  readonly #shownTexts = new WeakMap<InputResult, { readonly revision: number; readonly shown: ShownText }>()
+  #timer: ReturnType<typeof setTimeout> | undefined
+  /** A brief read is not aborted by a keystroke, because it ends sooner than a new worker would start. */
+  #running: { readonly stop: AbortController; readonly done: Promise<void>; readonly isBrief: boolean } | undefined
+  /** What was pasted, and has not been read yet. */
+  #pasted: PasteChange['pasted']
+  /** `countFound` of the last text that had something. */
+  #counts = ''
+  #isStepping = false
+
+  get state(): PasteState {
+    return this.#store.getState()
+  }
+
+  /** The text as the box shows it. */
+  showText({ text, found, status }: Pasted = this.state): ShownText {
+    // While a text is read, `found` is that of the one before.
+    if (!found || status !== 'read') return writeEdits({ text, found: null }, this.documents)
+    const { revision } = this.state
+    if (this.#shownTexts.get(found)?.revision !== revision)
+      this.#shownTexts.set(found, { revision, shown: writeEdits({ text, found }, this.documents) })
+    return this.#shownTexts.get(found)!.shown
+  }
+
+  /** Changes the input, or how it is read, as an undo step, and reads it. */
+  change(change: PasteChange): void {
+    const { input, pasted, isKeystroke = false } = change
+    this.history.record(this, this.source(), isKeystroke ? 'typed' : undefined)
+    const next = applyChange(this.state, this.showText(), change)
+    const isEmpty = next.file === null && next.text.trim() === ''
+    // A frame from another page has no text to read again.
+    if (isEmpty && input === undefined) return this.#store.setState({ form: next.form })
+    if (isEmpty) return this.restore({ text: next.text })
+    const isTextEdit = typeof input === 'string' && pasted === undefined
+    if (isTextEdit && this.#running?.isBrief) return this.#store.setState({ ...next, isNew: this.state.isNew })
+    const choosesPart = input === undefined && change.part !== undefined
+    if (next.isNew || choosesPart) this.#counts = ''
+    if (input !== undefined) this.#pasted = pasted
+    this.#halt()
+    this.#store.setState({ ...next, status: 'reading', step: 'Reading' })
+    if (isTextEdit && next.text.length > MAX_SHORT_TEXT_LENGTH)
+      this.#timer = setTimeout(() => this.#read(), DEBOUNCE_MS)
+    else this.#read()
+  }
+
+  source(): Pasted {
+    return toPasted(this.state)
+  }
+
+  /**
+   * Shows an earlier state, or starts with an input, without an undo step. With the status `reading`, it is read, and
+   * `onRead` gets its frames before the page can draw them.
+   */
+  restore(earlier: Partial<Pasted>, onRead?: (frames: readonly FoundFrame[]) => void): void {
+    const pasted = { ...EMPTY, ...earlier }
+    this.#halt()
+    this.#counts = countFound(pasted.found)
+    this.#pasted = undefined
+    this.#publish(pasted)
+    if (pasted.status === 'reading') this.#read(onRead)
+  }
+
+  /** Starts with one frame that comes from elsewhere in the page, with no text. */
+  restoreFrame(frame: FoundFrame): void {
+    const parsed = { form: 'hex', chunks: [], skipped: [], alternatives: [] } as const
+    const items = [{ kind: 'frame', index: 0, count: 1, ranges: [], rank: 0 }] as const
+    this.restore({ status: 'read', found: { parsed, frames: [frame], items, refused: [], hasSecrets: false } })
+  }
+
+  /** For a return to the paste: forgets what its last change did. */
+  reopen(): void {
+    this.#store.setState(NO_LAST_CHANGE)
+    this.restore(this.source())
+  }
+
+  /** Undoes steps until the discarded edits are back. */
+  undoDiscarding(): void {
+    while (this.state.discarded) if (!this.history.undo()) this.#store.setState({ discarded: undefined })
+  }
+
+  /** Reads the text again, if its bytes were not recognised: they may be a value of a new schema. */
+  applySchemas(): void {
+    const { found, text } = this.state
+    const isOpen = (frame: FoundFrame): boolean => (!frame.sure || !!frame.foreign) && !this.documents.isEdited(frame)
+    if (text !== '' && found?.frames.every(isOpen)) this.#read()
+  }
+
+  /** Shows another frame, or the error message with the index `selectedError` in its place. */
+  select(selected: number, selectedError: number | null = null): void {
+    this.#store.setState({ selected, selectedError })
+  }
+
+  selectItem(item: PasteItem): void {
+    this.#store.setState(selectionOf(item, this.state.found?.frames ?? []))
+  }
+
+  cancel(): void {
+    this.#halt()
+    this.#store.setState({ status: 'stopped', found: null })
+  }
+
+  /** Skips the debounce, and resolves when reading has ended. */
+  async settled(): Promise<void> {
+    if (this.#timer !== undefined) this.#read()
+    while (this.#running) await this.#running.done
+  }
+
+  #halt(): void {
+    clearTimeout(this.#timer)
+    this.#running?.stop.abort()
+    this.#timer = this.#running = undefined
+  }
+
+  #read(onRead?: (frames: readonly FoundFrame[]) => void): void {
+    this.#halt()
+    const { text, file, form, linkedForm, part } = this.state
+    const stop = new AbortController()
+    const finish = (found: InputResult): void => {
+      if (stop.signal.aborted) return
+      this.#running = undefined
+      if (this.state.text !== text) return this.#read()
+      this.#showResult(found)
+      onRead?.(found.frames)
+    }
+    const fail = (error: unknown): void => {
+      if (stop.signal.aborted) return
+      this.#running = undefined
+      const failure = error instanceof Error ? error.message : String(error)
+      this.#store.setState({ status: 'failed', failure, found: null })
+    }
+    const done = readInWorker(file ?? text, form ?? linkedForm ?? undefined, {
+      signal: stop.signal,
+      part: part ?? undefined,
+      schemas: schemaStore.getState().sources,
+      onStep: (step) => this.#store.setState({ step }),
+    })
+      .then(finish)
+      .catch(fail)
+    this.#running = { stop, done, isBrief: !file && text.length <= MAX_SHORT_TEXT_LENGTH }
+    this.#store.setState({ status: 'reading', step: 'Reading', failure: '' })
+  }
+
+  #showResult(found: InputResult): void {
+    const { frames, items } = found
+    const added = this.#pasted === 'all' ? items : listAdded(found, this.#pasted ?? { start: 0, end: 0 })
+    const next = findMostImportant(added.length > 0 || this.#counts === countFound(found) ? added : items)
+    if (items.length > 0) this.#counts = countFound(found)
+    this.#pasted = undefined
+    const pasted: Pasted = { ...this.source(), status: 'read', found, ...(next && selectionOf(next, frames)) }
+    this.#publish(pasted, countMessages({ frames, items: added }))
+  }
+
+  /** Sets the state. Frames that replace those on screen get their documents first. */
+  #publish(now: Pasted, pastedFrames = 0): void {
+    const { lastRead, discarded } = this.state
+    const { frames = [], items = [] } = now.found ?? {}
+    const hasOtherItems = now.status === 'read' && items.length > 0 && now.found !== lastRead?.found
+    const isCleared = now.status === 'empty' && lastRead !== null
+    if (!hasOtherItems && !isCleared) return this.#store.setState({ ...now, pastedFrames })
+    const lost = (lastRead && carryOver(this.documents, lastRead, { frames, isNew: now.isNew })) ?? discarded
+    for (const frame of frames) updateTopics(this.documents.find(frame), frame.topics)
+    const isBack = frames.some((frame) => this.documents.find(frame) === lost)
+    this.#store.setState({
+      ...now,
+      pastedFrames,
+      lastRead: isCleared ? null : now,
+      discarded: isBack ? undefined : lost,
+      isTyped: lastRead !== null && lastRead.text !== now.text && pastedFrames === 0,
+    })
+  }
+
+  #takeStep(step: () => boolean): boolean {
+    this.#isStepping = true
+    const isDone = step()
+    this.#isStepping = false
+    return isDone
+  }
+
+  /** Undo and redo select the frame that they change, so that nothing changes out of sight. */
+  #onEdit(edited: ByteDocument): void {
+    const { found, revision } = this.state
+    const frames = this.#isStepping && found ? found.frames : []
+    const selected = frames.findIndex((frame) => this.documents.find(frame) === edited)
+    this.#store.setState({ revision: revision + 1, ...(selected >= 0 && { selected, selectedError: null }) })
+  }
+}
+
+/** The input after a change. */
+function applyChange(before: Pasted, inBox: ShownText, change: PasteChange) {
+  const { input = before.file ?? inBox.text, pasted } = change
+  const [text, file] = typeof input === 'string' ? [input, null] : ['', input]
+  const [moved] = moveRanges(before.part && !pasted ? [inBox.move(before.part)] : [], inBox.text, text)
+  const { form = pasted ? null : before.form, part = moved && moved.end > moved.start ? moved : null } = change
+  const linkedForm = change.input === undefined ? before.linkedForm : null
+  return { text, file, form, linkedForm, part, isNew: pasted === 'all' }
+}
+
+const Context = createContext<Paste | undefined>(undefined)
+
+export const PasteProvider = Context.Provider
+
+/** The paste around the calling component. */
+export const usePaste = (): Paste => useContext(Context)!
+
+export const usePasteState = <T>(pick: (state: PasteState) => T): T => useStore(usePaste().store, pick)
