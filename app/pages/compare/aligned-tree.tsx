@@ -19,11 +19,12 @@ import { documentSecrets } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { ShownBytesProvider, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
 import { Twist } from '../../ui/icons.tsx'
-import { useView, viewStore } from '../../ui/view-store.ts'
-import { editKind, isTyped, showsSecret } from '../../viewer/editors/edit-kind.ts'
-import { EditorHostProvider, useEditorHost, type EditorHost } from '../../viewer/editors/editor-host.ts'
+import { useView } from '../../ui/view-store.ts'
+import { type EditingView, setNull } from '../../viewer/editors/edit-commands.ts'
+import { editorOf, editorValue } from '../../viewer/editors/edit-kind.ts'
+import { EditorHostProvider, type EditorHost } from '../../viewer/editors/editor-host.ts'
 import { FieldEditor } from '../../viewer/editors/field-editor.tsx'
-import { nullEdit } from '../../viewer/editors/new-value.ts'
+import { findFirstValue } from '../../viewer/editors/new-element.ts'
 import {
   focusAndSelect,
   ignoreSecondClick,
@@ -49,10 +50,6 @@ const KEYS = 'Press N or P for the next or previous difference, Left or Right to
 
 const pathOf = ({ layout, row }: ComparedNode): string => layout.path(row)
 const isRealDifference = ({ kind, incidental }: Pair): boolean => kind !== undefined && !incidental
-const isTypable = (node: ComparedNode | undefined): boolean =>
-  node !== undefined &&
-  (editKind(node.shape, pathOf(node)) ?? 'null') !== 'null' &&
-  (node.shape.secret !== true || isTyped(editKind(node.shape, pathOf(node))) || viewStore.getState().secretsShown)
 
 interface AlignedTreeProps extends ListedPairs {
   readonly isCompact: boolean
@@ -72,6 +69,7 @@ export function AlignedTree(props: AlignedTreeProps) {
   const wantsFocus = useRef(false)
   /** Whether N or P has made the selection. They then go on stepping, also from a value. */
   const isStepping = useRef(false)
+  const secretsShown = useView((view) => view.secretsShown)
   const active = selected ? pairs.indexOf(selected) : -1
   const reveal = useCallback(() => {
     const list = scroller.current
@@ -105,15 +103,29 @@ export function AlignedTree(props: AlignedTreeProps) {
   }
   const findFromActive = (by: number, test: (pair: Pair) => boolean): Pair | undefined =>
     by > 0 ? pairs.slice(active + 1).find(test) : pairs.slice(0, Math.max(active, 0)).findLast(test)
-  const focusTree = (): void => element.current?.focus({ preventScroll: true })
+  const step = (by: number): void => void select(pairs[Math.min(Math.max(active + by, 0), pairs.length - 1)])
+  const isTypable = (node: ComparedNode | undefined): boolean =>
+    node !== undefined &&
+    editorOf(node.layout, node.row, pathOf(node), { secretsShown, isReadOnly: node.layout === repaired }).isTypable
 
   const { document } = shown[slot]
-  const host: EditorHost = {
+  const host: EditorHost & EditingView = {
+    document,
     set: (path, value) => document.edit({ op: 'set', path, value }),
     edit: (edit) => document.edit(edit),
-    leaveEditor: focusTree,
+    editFirstValue(path) {
+      const first = findFirstValue(document, path)
+      wantsFocus.current = first !== undefined
+      selectionStore.getState().select(slot, first ?? path, 'tree')
+      return first !== undefined
+    },
+    leaveEditor(by) {
+      document.settle()
+      element.current?.focus({ preventScroll: true })
+      if (by) step(by)
+    },
     editNext(_, by) {
-      const next = findFromActive(by, (pair) => isTypable(pair[slot]) && pair[slot]?.layout !== repaired)
+      const next = findFromActive(by, (pair) => isTypable(pair[slot]))
       return next && select(next, slot, true) ? pathOf(next[slot]!) : undefined
     },
     keepFocus: (event) => event.preventDefault(),
@@ -137,7 +149,7 @@ export function AlignedTree(props: AlignedTreeProps) {
     const by = { ArrowDown: 1, ArrowUp: -1, PageDown: PAGE_ROWS, PageUp: -PAGE_ROWS, End: Infinity, Home: -Infinity }[
       key
     ]
-    if (by !== undefined) select(pairs[Math.min(Math.max(active + by, 0), pairs.length - 1)])
+    if (by !== undefined) step(by)
     else if (isStepKey) select(findFromActive(key === 'n' ? 1 : -1, isRealDifference))
     else if (key === 'ArrowLeft' || key === 'ArrowRight') select(selected, key === 'ArrowLeft' ? 'a' : 'b')
     else if (key === 'Enter' && header && selected === header.pair) onToggleHeader()
@@ -160,7 +172,8 @@ export function AlignedTree(props: AlignedTreeProps) {
             isCompact={isCompact}
             isFolded={isFolded}
             isDifferent={pair.kind !== undefined}
-            isEditable={pair[own].layout !== repaired}
+            isReadOnly={pair[own].layout === repaired}
+            view={host}
             isSelected={isActive && own === slot}
             onSelect={(edits) => {
               if (edits) ignoreSecondClick()
@@ -223,34 +236,32 @@ interface SideProps {
   /** Undefined for all rows but that of size and header. */
   readonly isFolded: boolean | undefined
   readonly isDifferent: boolean
-  readonly isEditable: boolean
+  readonly isReadOnly: boolean
+  readonly view: EditingView
   readonly isSelected: boolean
   readonly onSelect: (edits: boolean) => void
 }
 
-function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSelected, onSelect }: SideProps) {
+function Side({ node, level, isCompact, isFolded, isDifferent, isReadOnly, view, isSelected, onSelect }: SideProps) {
   const { layout, row, shape } = node
   const { document } = useShownBytes()
-  const host = useEditorHost()
   const secretsShown = useView((view) => view.secretsShown)
   const path = pathOf(node)
   const name = shape.role === 'element' ? `[${layout.indexOf(row)}]` : layout.name(row)
   const isSizeAndHeader = isFolded !== undefined
   const { text, look, encoding } = labelValue(layout, row, secretsShown)
-  const isMasked = !secretsShown && showsSecret(layout, row)
-  const ownKind = isEditable ? editKind(shape, path) : null
-  const kind = isMasked && !isTyped(ownKind) ? null : ownKind
+  const { kind, isMasked, isEditable, isTypable } = editorOf(layout, row, path, { secretsShown, isReadOnly })
   const meaning = shape.secret === true || shape.notation ? undefined : meaningOf(layout, row)
   // An element's key may not be listed.
   const elementName = text === '' ? nameElement(layout, row)?.text : nameListedPartition(layout, row)
   const knownName = elementName ?? nameTopic(layout, row)
-  const isEditing = isSelected && kind !== null
+  const isEditing = isSelected && isEditable
   const [start, end] = [fieldStart(layout, row), layout.end(row)]
   const secrets = secretsShown
     ? []
-    : isEditable
-      ? documentSecrets(document.store.getState(), layout)
-      : findSecrets(layout)
+    : isReadOnly
+      ? findSecrets(layout)
+      : documentSecrets(document.store.getState(), layout)
   return (
     <div
       className={isSelected ? 'aligned-side is-selected' : 'aligned-side'}
@@ -279,17 +290,17 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
       </span>
       {isEditing ? (
         <FieldEditor
-          kind={kind}
+          kind={kind!}
           shape={shape}
           path={path}
           label={name}
           isMasked={isMasked}
-          value={layout.value(row)}
-          onNull={(isNull) => void host.edit(nullEdit(layout, row, isNull))}
+          value={editorValue(layout, row, kind)}
+          onNull={(isNull) => void setNull(view, { layout, row, path }, isNull)}
         />
       ) : (
         <span
-          className={`row-value${look === 'null' ? ' is-null' : ''}${kind === null || kind === 'null' ? '' : ' is-typable'}`}
+          className={`row-value${look === 'null' ? ' is-null' : ''}${isTypable ? ' is-typable' : ''}`}
           translate="no"
         >
           {isFolded ? summarizeHeader(layout) : text}

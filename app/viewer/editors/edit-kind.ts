@@ -1,5 +1,5 @@
 /** Which editor a row has. */
-import { secretsIn, type Layout, type NodeShape } from '../../../codec/index.ts'
+import { secretsIn, type Layout, type NodeShape, type Value } from '../../../codec/index.ts'
 import { whyFixed } from './why-fixed.ts'
 
 /**
@@ -9,10 +9,6 @@ export type EditKind = 'line' | 'list' | 'bool' | 'bytes' | 'bits' | 'magic' | '
 
 /** Whether the editor is an input for one value. Only these can replace a masked value without showing it. */
 export const isTyped = (kind: EditKind | null): boolean => kind === 'line' || kind === 'bytes'
-
-/** Whether a field has an editor that takes keys. */
-export const takesTyping = (kind: EditKind | null, isMasked: boolean): boolean =>
-  isMasked ? isTyped(kind) : kind !== null && kind !== 'null'
 
 const EDITABLE = new Set<NodeShape['role']>(['field', 'element', 'tagData', 'nullContent'])
 
@@ -62,6 +58,38 @@ export const rowEditKind = (layout: Layout, row: number, path = layout.path(row)
 /** Whether the row's editor holds a secret. An empty value is none. */
 export const showsSecret = (layout: Layout, row: number): boolean =>
   (layout.shape(row).secret === true || isUnexplained(layout, row)) && secretsIn(layout, row).length > 0
+
+export interface RowEditor {
+  readonly kind: EditKind | null
+  /** Whether the row is a secret that is not shown. */
+  readonly isMasked: boolean
+  /** Whether it has an editor or a null switch that would show no secret. */
+  readonly isEditable: boolean
+  /** Whether it has an editor that takes keys. */
+  readonly isTypable: boolean
+}
+
+interface EditorOptions {
+  readonly secretsShown: boolean
+  readonly isReadOnly?: boolean
+  /** A computed row has an editor only while it is wrong. */
+  readonly isWrong?: boolean
+  /** For an array of scalars that is shown in one line. */
+  readonly isList?: boolean
+}
+
+/** Whether and how a row is edited, in every view. */
+export function editorOf(layout: Layout, row: number, path: string, options: EditorOptions): RowEditor {
+  const { secretsShown, isReadOnly, isWrong, isList } = options
+  const kind = isReadOnly || layout.subject.fixed ? null : isList ? 'list' : rowEditKind(layout, row, path, isWrong)
+  const isMasked = !secretsShown && showsSecret(layout, row)
+  const isEditable = isMasked ? isTyped(kind) : kind !== null
+  return { kind, isMasked, isEditable, isTypable: isEditable && kind !== 'null' }
+}
+
+/** Only a line needs the whole value. `content` is a view of the bytes, where `value` would copy them. */
+export const editorValue = (layout: Layout, row: number, kind: EditKind | null): Value | undefined =>
+  kind === 'line' ? layout.value(row) : (layout.content(row) ?? layout.value(row))
 
 /** What a nullable row holds when it is not null, as the null switch calls it. */
 export const contentLabel = ({ code }: NodeShape): string =>

@@ -11,11 +11,11 @@ import {
   type Range,
   type Region,
 } from '../../../codec/index.ts'
-import { rowEditKind, type EditKind } from '../editors/edit-kind.ts'
+import { editorOf, type RowEditor } from '../editors/edit-kind.ts'
 import { listPath } from '../tree/growth.ts'
 import { elementsWithSiblings, namingRows, rangeOf, type Line } from './field-lines.ts'
 
-export interface Cell extends Range {
+export interface Cell extends Range, RowEditor {
   readonly layout: Layout
   readonly row: number
   readonly path: string
@@ -25,7 +25,6 @@ export interface Cell extends Range {
   readonly value: string
   /** The meaning or encoding of the value. */
   readonly note: string
-  readonly kind: EditKind | null
   /** For a count: the path of its list. */
   readonly list: string | null
   /** Whether it is a count of tagged fields to which one can be added. */
@@ -106,7 +105,7 @@ export function describeCell(line: Line, row: number, showsSecrets = false): Cel
       content: part.content,
       value: part.value,
       note: '',
-      kind: null,
+      ...editorOf(layout, row, path, { secretsShown: showsSecrets, isReadOnly: true }),
       list: null,
       takesTags: false,
       isSummary: true,
@@ -119,7 +118,7 @@ export function describeCell(line: Line, row: number, showsSecrets = false): Cel
     content: LENGTHS.has(shape.role) || from < 0 ? end : from,
     value,
     note,
-    kind: rowEditKind(layout, row, path),
+    ...editorOf(layout, row, path, { secretsShown: showsSecrets }),
     list: COUNTS.has(shape.role) && !line.isFigure ? listOf(layout, row) : null,
     takesTags: shape.role === 'tagCount' && !line.isFigure,
     isSummary: false,

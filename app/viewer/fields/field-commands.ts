@@ -1,16 +1,14 @@
 /** What keys, clicks and editors do in the Fields view. */
 import type { KeyboardEvent, MouseEvent } from 'react'
-import { overlaps, type Edit, type Layout, type Range, type Value } from '../../../codec/index.ts'
+import { type Edit, type Value } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
 import { bufferKeys } from '../../ui/input-buffer.ts'
 import { hasOwnUndo, undoDirection } from '../../ui/keys.ts'
 import { announce, say } from '../../ui/messages.ts'
-import { isTyped } from '../editors/edit-kind.ts'
+import * as edits from '../editors/edit-commands.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
-import { addElement, splitElementPath, removeElement, siblingPath } from '../editors/element-edits.ts'
-import { beginElement, findFirstValue, finishElement } from '../editors/new-element.ts'
-import { nullEdit } from '../editors/new-value.ts'
+import { findFirstValue, finishElement } from '../editors/new-element.ts'
 import { typeIntoSelection, focusAndSelect, type SelectedValue } from '../editors/type-to-edit.ts'
 import { bracketsAround, describeCell, type Cell } from './describe-cell.ts'
 import { locateCell, neighbour, type Line, type Position } from './field-lines.ts'
@@ -21,12 +19,12 @@ export interface FieldsState {
   readonly selected: string | undefined
   readonly element: HTMLElement | null
   readonly isReadOnly: boolean
-  readonly secretsOf: (layout: Layout) => readonly Range[]
+  readonly showsSecrets: boolean
   readonly select: (path: string | undefined) => void
   readonly setEditing: (path: string | undefined) => void
 }
 
-export class FieldCommands implements EditorHost {
+export class FieldCommands implements EditorHost, edits.EditingView {
   #state!: FieldsState
 
   constructor(readonly document: ByteDocument) {}
@@ -36,8 +34,8 @@ export class FieldCommands implements EditorHost {
   }
 
   #cellAt({ line, index }: Position): Cell {
-    const { lines } = this.#state
-    return describeCell(lines[line]!, lines[line]!.rows[index]!)
+    const { lines, showsSecrets } = this.#state
+    return describeCell(lines[line]!, lines[line]!.rows[index]!, showsSecrets)
   }
 
   #position(): Position | undefined {
@@ -45,9 +43,7 @@ export class FieldCommands implements EditorHost {
   }
 
   #isEditable(cell: Cell): boolean {
-    const { isReadOnly, secretsOf } = this.#state
-    if (isReadOnly || cell.kind === null) return false
-    return isTyped(cell.kind) || !overlaps(secretsOf(cell.layout), cell.start, cell.end)
+    return cell.isEditable && !this.#state.isReadOnly
   }
 
   /** Undefined if the selected field has no editor. */
@@ -122,26 +118,15 @@ export class FieldCommands implements EditorHost {
     const { role } = layout.shape(row)
     this.select(path)
     if (this.#state.isReadOnly || cell.isSummary) return
-    if (list !== null) {
-      const index = Math.max(0, Number(layout.value(row)))
-      bufferKeys(this.#add(list, index))
-    } else if (role === 'opaque') void this.document.open(path)
+    if (list !== null) bufferKeys(edits.add(this, layout, list))
+    else if (role === 'opaque') void this.document.open(path)
     else if (cell.takesTags || this.#isEditable(cell)) this.select(path, true)
     else if (kind !== null) say(`${cell.name} is masked. Show secrets to edit it.`)
   }
 
-  /** Adds an element, and starts editing it. */
-  async #add(list: string, index: number): Promise<void> {
-    const path = `${list}[${index}]`
-    await this.edit(addElement(list), path)
-    if (this.#editFirstValue(path)) beginElement(this.document, path)
-  }
-
-  /** Opens the first input of the new content at `path`. Returns whether it has one. */
-  #editFirstValue(path: string): boolean {
-    const isThere = layoutWith(this.document.store.getState(), path).row(path) >= 0
-    const first = isThere ? findFirstValue(this.document, path) : undefined
-    if (first !== undefined) this.select(first, true)
+  editFirstValue(path: string): boolean {
+    const first = findFirstValue(this.document, path)
+    this.select(first ?? path, first !== undefined)
     return first !== undefined
   }
 
@@ -152,28 +137,14 @@ export class FieldCommands implements EditorHost {
     const value = this.#isEditable(cell) ? cell.layout.value(cell.row) : undefined
     if (typeof value === 'boolean') return bufferKeys(this.set(cell.path, !value))
     this.activate(cell)
-    if (value === null && cell.kind === 'null') bufferKeys(this.setNull(cell, false))
+    if (value === null && cell.kind === 'null') bufferKeys(edits.setNull(this, cell, false))
   }
 
-  async setNull({ layout, row, path }: Cell, isNull: boolean): Promise<void> {
-    await this.edit(nullEdit(layout, row, isNull))
-    if (!isNull) this.#editFirstValue(path)
-  }
-
-  /** Removes the selected element or tagged field, or makes the selected field null. */
   remove(): void {
     const { selected: path = '', isReadOnly } = this.#state
     const layout = layoutWith(this.document.store.getState(), path)
     const row = layout.row(path)
-    if (row < 0 || isReadOnly) return
-    const { field, nullable } = layout.shape(row)
-    const element = splitElementPath(path)
-    if (element)
-      bufferKeys(
-        this.edit(removeElement(path), element.index > 0 ? siblingPath(path, element.index - 1) : element.list),
-      )
-    else if (field && field.tag >= 0) bufferKeys(this.edit(removeElement(path)))
-    else if (nullable === true) bufferKeys(this.edit({ op: 'null', path }))
+    if (row >= 0 && !isReadOnly) bufferKeys(edits.remove(this, { layout, row, path }))
   }
 
   /** Undo and redo where no page provides them: in a figure, an embed or a dialog. */
@@ -217,7 +188,7 @@ export class FieldCommands implements EditorHost {
   async edit(edit: Edit, thenSelect?: string): Promise<void> {
     await this.document.edit(edit)
     const state = this.document.store.getState()
-    if (thenSelect !== undefined && layoutWith(state, thenSelect).row(thenSelect) >= 0) this.select(thenSelect)
+    if (thenSelect !== undefined && edits.hasPath(this.document, thenSelect)) this.select(thenSelect)
     else if (edit.op !== 'set' && state.refusal) say(state.refusal.message)
   }
 

@@ -16,6 +16,8 @@ import {
 import { findChanged } from '../../document/change-marks.ts'
 import { FIX_TO_OPEN, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { Icon } from '../../ui/icons.tsx'
+import { setNull } from '../editors/edit-commands.ts'
+import { editorValue } from '../editors/edit-kind.ts'
 import { splitElementPath } from '../editors/element-edits.ts'
 import { FieldEditor } from '../editors/field-editor.tsx'
 import { TagForm } from '../editors/tag-form.tsx'
@@ -36,8 +38,7 @@ interface CellEditorProps {
 function CellEditor({ cell, commands, isMasked }: CellEditorProps) {
   const { layout, row, path, kind, name } = cell
   const box = useRef<HTMLDivElement>(null)
-  // `content` is a view of the bytes, where `value` would copy them.
-  const value = kind === 'line' ? layout.value(row) : (layout.content(row) ?? layout.value(row))
+  const value = editorValue(layout, row, kind)
   const isNull = value === null
   useLayoutEffect(() => {
     const input = box.current?.querySelector<HTMLElement>(kind === 'null' ? 'button' : '[data-editor]')
@@ -88,7 +89,7 @@ function CellEditor({ cell, commands, isMasked }: CellEditorProps) {
           shape={layout.shape(row)}
           label={name}
           isMasked={isMasked}
-          onNull={(toNull) => void commands.setNull(cell, toNull)}
+          onNull={(toNull) => void setNull(commands, cell, toNull)}
         />
       )}
     </div>

@@ -40,6 +40,14 @@ it('starts a line with each record, and adds and removes one', async () => {
   await waitFor(() => expect(field(`${RECORD}[3].length`)).toBeNull())
 })
 
+it('selects the next element after removing a middle one, as the tree does', async () => {
+  const user = await openFields('api/Produce/?v=13&values=example')
+  await user.click(field(`${RECORD}[1].length`))
+  await user.keyboard('{Shift>}{ArrowUp}{/Shift}{Delete}')
+  await waitFor(() => expect(field(`${RECORD}[2].length`)).toBeNull())
+  expect(selected()).toBe(`${RECORD}[1]`)
+})
+
 it('truncates a long value unless it is selected, and makes it null and back', async () => {
   const user = await openFields('api/Produce/?v=13&values=example')
   const path = `${RECORD}[0].value`

@@ -82,8 +82,16 @@ export function FieldsView({
   const position = useMemo(() => locateCell(lines, selected), [lines, selected])
   const isVirtual = !usePrinting() && scrolls && countCells(lines) > MAX_PLAIN_CELLS
   useLayoutEffect(() => {
-    commands.update({ lines, selected, element: element.current, isReadOnly, secretsOf, select: onSelect, setEditing })
-  }, [commands, lines, selected, isReadOnly, secretsOf, onSelect])
+    commands.update({
+      lines,
+      selected,
+      element: element.current,
+      isReadOnly,
+      showsSecrets,
+      select: onSelect,
+      setEditing,
+    })
+  }, [commands, lines, selected, isReadOnly, showsSecrets, onSelect])
   useClipboardEvent(element, 'paste', pasteIntoSelection)
   useTypeToEdit(element, position && selected, () => commands.findValue(), document.id)
   useSpokenEffects(document)

@@ -1,9 +1,9 @@
 /** Reorders an element within its list by dragging. */
 import type { PointerEvent } from 'react'
+import { moveTo } from '../editors/edit-commands.ts'
 import { splitElementPath } from '../editors/element-edits.ts'
 import type { FlatTree } from './flat-tree.ts'
 import type { TreeCommands } from './tree-commands.ts'
-import { moveTo } from './tree-edits.ts'
 
 /** Pixels from an edge of the tree within which it scrolls. */
 const SCROLL_EDGE_PX = 30
@@ -54,7 +54,7 @@ export function dragElement(
     handle.removeEventListener('pointerup', onUp)
     handle.removeEventListener('pointercancel', onCancel)
     removeEventListener('keydown', onKey, true)
-    if (isDropped && to !== from) void moveTo(commands, flat, entry, to)
+    if (isDropped && to !== from) void moveTo(commands, flat.path(entry), to)
   }
   const onUp = (): void => end(true)
   const onCancel = (): void => end(false)

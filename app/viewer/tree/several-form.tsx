@@ -6,7 +6,6 @@ import type { FlatTree } from './flat-tree.ts'
 import { useTreeCommands } from './tree-commands.ts'
 import { FormButtons } from '../editors/form-buttons.tsx'
 import { useFormKeys } from '../editors/use-form-keys.ts'
-import { addSeveral } from './tree-edits.ts'
 
 /** A larger count is probably a typo. */
 const MAX_COUNT = 10_000
@@ -32,9 +31,9 @@ export function SeveralForm({ flat, entry }: SeveralFormProps) {
   const [isTouched, setTouched] = useState(false)
   const onKeyDown = useFormKeys(isTouched, close)
   const add = (what: number | string): void => {
-    addSeveral(commands, flat, entry, what).then(close, (error: unknown) =>
-      setMessage(error instanceof Error ? error.message : String(error)),
-    )
+    commands
+      .addSeveral(entry, what)
+      .then(close, (error: unknown) => setMessage(error instanceof Error ? error.message : String(error)))
   }
   const submit = (event: SubmitEvent | KeyboardEvent): void => {
     event.preventDefault()

@@ -1,21 +1,24 @@
 /** What can be done in a tree, by key, by button or from an editor: selecting, opening, and the edits of elements. */
 import { createContext, useContext, type MouseEvent, type SyntheticEvent } from 'react'
 import { type Edit, elementName, type Filling, type Value } from '../../../codec/index.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { layoutWith, READ_ONLY_NOTE, type ShownBytes } from '../../document/shown-bytes.ts'
+import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { withFormat } from '../../document/source.ts'
-import { say } from '../../ui/messages.ts'
 import { bufferKeys } from '../../ui/input-buffer.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
-import { rowEditKind, showsSecret, takesTyping, type EditKind } from '../editors/edit-kind.ts'
-import { beginElement, findFirstValue, finishElement } from '../editors/new-element.ts'
+import * as edits from '../editors/edit-commands.ts'
+import { editorOf, type RowEditor } from '../editors/edit-kind.ts'
+import { splitElementPath } from '../editors/element-edits.ts'
+import { addTagged } from '../editors/new-value.ts'
+import { findFirstValue, finishElement } from '../editors/new-element.ts'
 import { focusAndSelect } from '../editors/type-to-edit.ts'
 import { holdsScalars } from './compact-rules.ts'
 import { withOpen, type Expansion } from './expansion.ts'
 import type { FlatTree } from './flat-tree.ts'
+import { listOf } from './growth.ts'
 import { isSelectionBelowView, ScrollHold } from './scroll-hold.ts'
-import * as edits from './tree-edits.ts'
 
 /** The row's menu, or the form that adds a tagged field or several elements. */
 export interface RowPopup {
@@ -29,13 +32,28 @@ export interface RowPopup {
 /** Stops an event from propagating: clicks in an editor or a form are not meant for the row around it. */
 export const stopPropagation = (event: SyntheticEvent): void => event.stopPropagation()
 
-/** The editor of an entry. A computed row has one only while it is wrong, and an array only as a cell of a table. */
-export function editKindOf(flat: FlatTree, entry: number, isWrong = false): EditKind | null {
-  if (flat.absent(entry) || flat.isSizeAndHeader(entry) || flat.layout.subject.fixed) return null
-  const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
-  if (flat.isCell(entry) && holdsScalars(layout, row)) return 'list'
-  return rowEditKind(layout, row, flat.path(entry), isWrong)
+const addressOf = (flat: FlatTree, entry: number): edits.RowAddress => ({
+  layout: flat.layoutOf(entry),
+  row: flat.row(entry),
+  path: flat.path(entry),
+})
+
+/** An array has an editor only as a cell of a table. */
+export function entryEditor(
+  flat: FlatTree,
+  entry: number,
+  isWrong = false,
+  secretsShown = viewStore.getState().secretsShown,
+): RowEditor {
+  const { layout, row, path } = addressOf(flat, entry)
+  const isReadOnly = flat.absent(entry) !== undefined || flat.isSizeAndHeader(entry)
+  const isList = flat.isCell(entry) && holdsScalars(layout, row)
+  return editorOf(layout, row, path, { secretsShown, isReadOnly, isWrong, isList })
 }
+
+/** The list that an entry is, or else the one that it is an element of. */
+const findList = (flat: FlatTree, entry: number): string | undefined =>
+  listOf(flat, entry)?.path ?? splitElementPath(flat.path(entry))?.list
 
 /** The tree as it was last rendered, and the setters that commands use. */
 export interface TreeView {
@@ -53,7 +71,7 @@ export interface TreeView {
   readonly scrollTo: (entry: number) => void
 }
 
-export class TreeCommands implements EditorHost {
+export class TreeCommands implements EditorHost, edits.EditingView {
   /** The path whose editor gets the focus as soon as it mounts. */
   #wanted: string | null = null
 
@@ -64,7 +82,10 @@ export class TreeCommands implements EditorHost {
   /** Sets the ids of rows apart from those of other trees. */
   readonly id: string
 
+  readonly document: ByteDocument
+
   constructor(readonly bytes: ShownBytes) {
+    this.document = bytes.document
     this.id = bytes.document.id
   }
 
@@ -102,13 +123,13 @@ export class TreeCommands implements EditorHost {
   }
 
   select(path: string): void {
-    selectionStore.getState().select(this.bytes.document.id, path, 'tree')
+    selectionStore.getState().select(this.document.id, path, 'tree')
   }
 
   /** Marks the row under the pointer. */
   hover(entry: number): void {
     const { flat } = this.getView()
-    selectionStore.getState().hover(this.bytes.document.id, flat.absent(entry) ? null : flat.path(entry))
+    selectionStore.getState().hover(this.document.id, flat.absent(entry) ? null : flat.path(entry))
   }
 
   open(kind: RowPopup['kind'], entry: number, left?: number): void {
@@ -133,7 +154,7 @@ export class TreeCommands implements EditorHost {
     if (flat.absent(entry)) return void this.add(entry)
     const shape = flat.shape(entry)
     const path = flat.path(entry)
-    const kind = editKindOf(flat, entry, wrong.includes(path))
+    const { kind } = entryEditor(flat, entry, wrong.includes(path))
     const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
     const value = layout.value(row)
     if (shape.role === 'tagCount' && kind === null) this.open('tags', entry)
@@ -141,14 +162,13 @@ export class TreeCommands implements EditorHost {
     else if (kind === 'bool') bufferKeys(this.set(path, value !== true))
     else if (kind !== null && kind !== 'null') this.focusEditor(entry)
     else if (shape.role === 'opaque' && flat.expanded(entry) === undefined && !flat.layout.subject.fixed)
-      void this.bytes.document.open(path)
+      void this.document.open(path)
     else this.toggle(entry)
   }
 
   isTypable(entry: number): boolean {
     const { flat, wrong } = this.getView()
-    const isMasked = !viewStore.getState().secretsShown && showsSecret(flat.layoutOf(entry), flat.row(entry))
-    return takesTyping(editKindOf(flat, entry, wrong.includes(flat.path(entry))), isMasked)
+    return entryEditor(flat, entry, wrong.includes(flat.path(entry))).isTypable
   }
 
   /** Unfolds the rows above `path`, and moves the focus into its editor if it has one. */
@@ -182,8 +202,8 @@ export class TreeCommands implements EditorHost {
 
   leaveEditor(by: 0 | 1 | -1 = 0): void {
     const { element, active, flat } = this.getView()
-    this.bytes.document.settle()
-    finishElement(this.bytes.document)
+    this.document.settle()
+    finishElement(this.document)
     element?.focus({ preventScroll: true })
     if (by !== 0) this.go(lineBeside(flat, active, by))
   }
@@ -210,33 +230,17 @@ export class TreeCommands implements EditorHost {
 
   /** Makes an edit, and then selects `thenSelect` if that path exists. */
   async edit(edit: Edit, thenSelect?: string): Promise<void> {
-    await this.bytes.document.edit(edit)
-    if (thenSelect !== undefined && this.#has(thenSelect)) this.#reveal(thenSelect, thenSelect, edit.op === 'insert')
+    await this.document.edit(edit)
+    if (thenSelect !== undefined && edits.hasPath(this.document, thenSelect))
+      this.#reveal(thenSelect, thenSelect, edit.op === 'insert')
   }
 
-  async insert(edit: Edit, path: string): Promise<void> {
-    const { document } = this.bytes
-    if (this.getView().flat.layout.subject.fixed) {
-      say(READ_ONLY_NOTE)
-      return
-    }
-    await document.edit(edit)
-    if (this.#editFirstValue(path)) beginElement(document, path)
-  }
-
-  /** Shows the new content at `path`, and focuses its first input. Returns whether it has one. */
-  #editFirstValue(path: string): boolean {
-    const { document } = this.bytes
-    if (!this.#has(path)) return false
-    const first = document.store.getState().refusal ? undefined : findFirstValue(document, path)
+  editFirstValue(path: string): boolean {
+    const first = this.document.store.getState().refusal ? undefined : findFirstValue(this.document, path)
     this.#wanted = null
     this.#reveal(path, first ?? path, true)
     if (first !== undefined) this.#requestFocus(first)
     return first !== undefined
-  }
-
-  #has(path: string): boolean {
-    return layoutWith(this.bytes.document.store.getState(), path).row(path) >= 0
   }
 
   /** Selects a row at or below `path`, and scrolls to it. A new element is opened, and shown whole if it fits. */
@@ -259,43 +263,50 @@ export class TreeCommands implements EditorHost {
     })
   }
 
-  /** Sets a field to null, or from null to its smallest value, which is then edited. */
   setNull(entry: number, isNull: boolean): Promise<void> {
-    const { flat } = this.getView()
-    const path = flat.path(entry)
-    return this.change(async () => {
-      await edits.setNull(this, flat, entry, isNull)
-      if (!isNull) this.#editFirstValue(path)
+    return this.change((flat) => edits.setNull(this, addressOf(flat, entry), isNull))
+  }
+
+  /** Adds an absent field, or an element to `chosenList`: by default the one that this entry is, or is an element of. */
+  add(entry: number, chosenList?: string): Promise<void> {
+    return this.change(async (flat) => {
+      const { layout, path } = addressOf(flat, entry)
+      const absent = flat.absent(entry)
+      if (absent) return edits.insert(this, layout, addTagged(path, absent), path)
+      const [element, list] = [splitElementPath(path), chosenList ?? findList(flat, entry)]
+      // For an element that is not a list itself, the new element comes right after it.
+      if (list !== undefined)
+        await edits.add(this, layout, list, list === element?.list ? element.index + 1 : undefined)
     })
   }
 
-  /** Adds an absent field, or an element to `list`: by default the one that this entry is, or is an element of. */
-  add(entry: number, list?: string): Promise<void> {
-    return this.change((flat) => edits.add(this, flat, entry, list))
+  async addSeveral(entry: number, what: number | string): Promise<void> {
+    const { flat } = this.getView()
+    const list = findList(flat, entry)
+    if (list !== undefined) await edits.addSeveral(this, flat.layoutOf(entry), list, what)
   }
 
   /** Gives a row the first instance of a nested format, and starts editing it. */
   fill({ edit, path, format }: Filling): Promise<void> {
-    const { document } = this.bytes
+    const { document } = this
     return this.change(async () => {
       document.settle()
       await document.edit(edit, withFormat(document.store.getState().formats, path, format))
       document.settle()
-      this.#editFirstValue(path)
+      if (edits.hasPath(document, path)) this.editFirstValue(path)
     })
   }
 
   duplicate(entry: number): Promise<void> {
-    return this.change((flat) => edits.duplicate(this, flat, flat.lineOf(entry)))
+    return this.change((flat) => edits.duplicate(this, addressOf(flat, flat.lineOf(entry))))
   }
 
   move(entry: number, by: -1 | 1): Promise<void> {
-    return this.change((flat) => edits.move(this, flat, flat.lineOf(entry), by))
+    return this.change((flat) => edits.move(this, addressOf(flat, flat.lineOf(entry)), by))
   }
 
-  /** Removes an element or a tagged field, or sets a nullable field to null. */
   remove(entry: number): Promise<void> {
-    return this.change((flat) => edits.remove(this, flat, entry))
+    return this.change(async (flat) => (flat.absent(entry) ? undefined : edits.remove(this, addressOf(flat, entry))))
   }
 
   /** Runs an edit, and buffers the keys that are pressed meanwhile: they are meant for the rows after the change. */

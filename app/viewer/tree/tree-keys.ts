@@ -9,7 +9,6 @@ import type { FlatTree } from './flat-tree.ts'
 import { listOf } from './growth.ts'
 import { rowName } from './row-labels.ts'
 import { lineBeside, type TreeCommands } from './tree-commands.ts'
-import { addSeveral } from './tree-edits.ts'
 
 /** After a longer pause, a letter starts a new type-ahead search. */
 const TYPE_AHEAD_PAUSE_MS = 700
@@ -105,7 +104,7 @@ export function treePaste(event: ClipboardEvent, flat: FlatTree, active: number,
   if (!isList) return
   event.preventDefault()
   // A single element without brackets is accepted too.
-  addSeveral(commands, flat, active, text.startsWith('{') ? `[${text}]` : text).catch((error: unknown) => {
+  commands.addSeveral(active, text.startsWith('{') ? `[${text}]` : text).catch((error: unknown) => {
     warn(error instanceof Error ? error.message : String(error))
   })
 }

@@ -1,0 +1,110 @@
+/** The editing commands of the tree, its tables, the Fields view and a comparison. Each view keeps its focus and scrolling. */
+import { elementsFromJson, type Edit, type Layout } from '../../../codec/index.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import { layoutWith, READ_ONLY_NOTE } from '../../document/shown-bytes.ts'
+import { say } from '../../ui/messages.ts'
+import { editKind } from './edit-kind.ts'
+import {
+  addElement,
+  duplicateElement,
+  insertPath,
+  splitElementPath,
+  moveElement,
+  removeElement,
+  siblingPath,
+} from './element-edits.ts'
+import { beginElement } from './new-element.ts'
+import { nullEdit } from './new-value.ts'
+
+export interface EditingView {
+  readonly document: ByteDocument
+  /** Makes an edit, and then selects `thenSelect` if that path exists. */
+  edit(edit: Edit, thenSelect?: string): Promise<void>
+  /** Shows the new content at `path`, and focuses its first input. Returns whether it has one. */
+  editFirstValue(path: string): boolean
+}
+
+export interface RowAddress {
+  readonly layout: Layout
+  readonly row: number
+  readonly path: string
+}
+
+export const hasPath = ({ store }: ByteDocument, path: string): boolean =>
+  layoutWith(store.getState(), path).row(path) >= 0
+
+/** Sets a field to null, or from null to its smallest value, which is then edited. */
+export async function setNull(view: EditingView, { layout, row, path }: RowAddress, isNull: boolean): Promise<void> {
+  await view.edit(nullEdit(layout, row, isNull))
+  if (!isNull && hasPath(view.document, path)) view.editFirstValue(path)
+}
+
+/** Makes an edit that adds the row at `path`, and starts editing it. */
+export async function insert(view: EditingView, layout: Layout, edit: Edit, path: string): Promise<void> {
+  if (layout.subject.fixed) return say(READ_ONLY_NOTE)
+  await view.edit(edit)
+  if (hasPath(view.document, path) && view.editFirstValue(path)) beginElement(view.document, path)
+}
+
+/** Adds an element to a list, by default at its end. */
+export const add = (view: EditingView, layout: Layout, list: string, index = countOf(layout, list)): Promise<void> =>
+  insert(view, layout, addElement(list, index), `${list}[${index}]`)
+
+/** Adds several elements to a list, or those of a JSON array. Rejects where the text is not one for this list. */
+export async function addSeveral(
+  view: EditingView,
+  layout: Layout,
+  list: string,
+  what: number | string,
+): Promise<void> {
+  const index = countOf(layout, list)
+  const values =
+    typeof what === 'string'
+      ? elementsFromJson(layout, list, what)
+      : Array.from({ length: what }, (): undefined => undefined)
+  // The keys in JSON stay as they were typed, even if they repeat. Records have none, and move the watermarks.
+  const follow = typeof what === 'number' || list.endsWith('.records')
+  await view.edit({ op: 'insert', path: insertPath(list), index, values, follow }, `${list}[${index}]`)
+}
+
+/** Inserts a copy of an element right after it, and selects the copy. */
+export async function duplicate(view: EditingView, { layout, row, path }: RowAddress): Promise<void> {
+  const edit = duplicateElement(layout, row, path)
+  const element = splitElementPath(path)
+  if (edit !== null && element !== null) await view.edit(edit, siblingPath(path, element.index + 1))
+}
+
+/** Moves an element one position up or down. */
+export async function move(view: EditingView, { layout, path }: RowAddress, by: -1 | 1): Promise<void> {
+  const element = splitElementPath(path)
+  const edit = element === null ? null : moveElement(path, by, countOf(layout, element.list))
+  if (edit !== null && element !== null) await view.edit(edit, siblingPath(path, element.index + by))
+}
+
+/** Moves an element to the index `to` of its list. */
+export const moveTo = (view: EditingView, path: string, to: number): Promise<void> =>
+  view.edit({ op: 'move', path, to }, siblingPath(path, to))
+
+/** Removes an element and selects the next, removes a tagged field, or sets a nullable field to null. */
+export async function remove(view: EditingView, address: RowAddress): Promise<void> {
+  const { layout, row, path } = address
+  const shape = layout.shape(row)
+  const element = splitElementPath(path)
+  if (element !== null) {
+    const left = countOf(layout, element.list) - 1
+    const next = left === 0 ? element.list : siblingPath(path, Math.min(element.index, left - 1))
+    await view.edit(removeElement(path), next)
+  } else if (shape.field !== undefined && shape.field.tag >= 0) await view.edit(removeElement(path))
+  else if (shape.nullable === true && editKind(shape, path) !== null) await setNull(view, address, true)
+}
+
+function countOf(layout: Layout, list: string): number {
+  const first = layout.row(`${list}[0]`)
+  if (first >= 0) {
+    const role = layout.shape(first).role
+    return layout.children(layout.parent(first)).filter((row) => layout.shape(row).role === role).length
+  }
+  // Compressed records have no rows here.
+  const declared = list.endsWith('.records') ? layout.row(list.replace(/records$/, 'recordCount')) : -1
+  return declared < 0 ? 0 : Number(layout.value(declared))
+}
