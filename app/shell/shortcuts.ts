@@ -1,7 +1,7 @@
 /** The keys that work anywhere on a page; grid, tree and stepper have keys of their own. */
 import { selectionStore } from '../document/selection.ts'
 import { announce, say, sayRetractably } from '../ui/messages.ts'
-import { isOverlayOpen } from '../ui/overlay.ts'
+import { isPageKey } from '../ui/use-page-keys.ts'
 import { viewStore } from '../ui/view-store.ts'
 import { pageCommands } from '../routing/page-commands.ts'
 import { showPasteBox } from '../features/paste/show-paste-box.ts'
@@ -18,7 +18,7 @@ import {
 /** Listens for the page's keys. Returns a cleanup function. */
 export function listenForShortcuts(): () => void {
   const onKey = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented || isOverlayOpen() || hasOwnUndo(event.target)) return
+    if (!isPageKey(event, ({ target }) => hasOwnUndo(target))) return
     undoOrRedo(event)
     if (isTextField(event.target)) return
     // No preventDefault: other parts of the page also close on Escape.

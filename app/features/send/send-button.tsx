@@ -1,18 +1,23 @@
 /** The Send button of a request, with Ctrl+Enter. Without a broker there is only the key, and an item in the pane's menu. */
-import { useEffect, useEffectEvent, useId } from 'react'
+import { useId } from 'react'
 import { brokerStore, useBroker } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
 import { keyLabel } from '../../ui/keys.ts'
 import { say } from '../../ui/messages.ts'
-import { isOverlayOpen } from '../../ui/overlay.ts'
+import { usePageKeys } from '../../ui/use-page-keys.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import type { FrameVerdict } from '../../viewer/diagnosis/verdict.ts'
 import './send.css'
 
 /** The elements in which Ctrl+Enter does not send. Forms and the paste box have their own use for the key. */
 const OTHER_FIELDS = 'form *, :is(input, textarea):not([data-editor])'
+
+function isNoSendKey({ key, ctrlKey, metaKey, isComposing, target }: KeyboardEvent): boolean {
+  const isCommandEnter = key === 'Enter' && (ctrlKey || metaKey) && !isComposing
+  return !isCommandEnter || !(target instanceof Element) || target.matches(OTHER_FIELDS)
+}
 
 /** Sends the request, or without a broker shows the command to run. */
 export const sendOrExplain = (onSend: () => void): void =>
@@ -30,22 +35,16 @@ export function SendButton({ request, onSend, verdict }: SendButtonProps) {
   const verdictId = useId()
   const press = (): void => sendOrExplain(onSend)
 
-  const onKey = useEffectEvent((event: KeyboardEvent) => {
-    const { key, ctrlKey, metaKey, target } = event
-    if (key !== 'Enter' || !(ctrlKey || metaKey) || event.isComposing || isOverlayOpen()) return
-    if (!(target instanceof Element) || target.matches(OTHER_FIELDS)) return
+  const onKey = (event: KeyboardEvent): void => {
+    const target = event.target as Element
     event.preventDefault()
     const isInvalid = target.ariaInvalid === 'true'
     // A value's editor gets the key first, to accept what was typed.
     if (isInvalid || !target.matches('[data-editor]')) event.stopPropagation()
     if (isInvalid) say('Not sent: this value does not fit its field')
     else if (!event.repeat) setTimeout(press)
-  })
-  useEffect(() => {
-    const listener = (event: KeyboardEvent): void => onKey(event)
-    document.addEventListener('keydown', listener, true)
-    return () => document.removeEventListener('keydown', listener, true)
-  }, [])
+  }
+  usePageKeys(onKey, isNoSendKey, 'first')
 
   if (!isEnabled) return null
   const { level, isCalm, title, note } = verdict

@@ -1,7 +1,7 @@
 /** Stepping through a story or a finding: Back, Next and their keys. */
 import type { MouseEvent, ReactNode } from 'react'
 import { Icon } from '../../ui/icons.tsx'
-import { isOverlayOpen } from '../../ui/overlay.ts'
+import { isForControl } from '../../ui/use-page-keys.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import './story.css'
 import './story-print.css'
@@ -28,10 +28,7 @@ const STEP_BY_KEY: Readonly<Record<string, number>> = { j: 1, ArrowRight: 1, k: 
 /** Presenter remotes send Page Up and Page Down. */
 const PRESENTER_STEP_BY_KEY: Readonly<Record<string, number>> = { ...STEP_BY_KEY, ' ': 1, PageDown: 1, PageUp: -1 }
 
-export function isShortcut({ target, ctrlKey, metaKey, altKey, shiftKey, defaultPrevented }: KeyboardEvent): boolean {
-  if (ctrlKey || metaKey || altKey || shiftKey || defaultPrevented || isOverlayOpen()) return false
-  return !(target instanceof Element && target.closest('input, textarea, select'))
-}
+export const isNoStep = (event: KeyboardEvent): boolean => event.altKey || event.shiftKey || isForControl(event)
 
 /** How many steps a key moves; undefined for other keys. */
 export const stepsOfKey = (key: string, isPresenting = false): number | undefined =>

@@ -1,5 +1,5 @@
 /** The illustrated connection: one program writes a word, another reads it, and every byte between them is explained. */
-import { useEffect, useEffectEvent, useState, type ReactNode } from 'react'
+import { useEffect, useState, type ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { formatNumber, REGIONS } from '../../../codec/index.ts'
 import { Prose } from '../../features/article/prose.tsx'
@@ -10,6 +10,7 @@ import { ExchangeItem } from './exchange-item.tsx'
 import { fillText } from '../../text/fill-text.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
+import { isForControl, usePageKeys } from '../../ui/use-page-keys.ts'
 import { recordedLayout } from './frame-text.tsx'
 import { recordedExchanges } from './recording.ts'
 import { CONNECTION_TEXT, CONNECTION_LEAD, CONNECTION_RULES, PING_FIGURE } from './connection-text.ts'
@@ -88,27 +89,19 @@ export function ConnectionPage({ visit }: { readonly visit: Visit }) {
     element?.querySelector('button')?.focus({ preventScroll: true })
     element?.scrollIntoView({ block: 'start' })
   }
-  const step = useEffectEvent((by: number): void =>
-    goTo(Math.min(Math.max(exchangeInView() + by, 0), CONNECTION_TEXT.length - 1)),
-  )
   const buttonTo = (index: number, label: string): ReactNode => (
     <button type="button" className="button button-solid" onClick={() => goTo(index)}>
       <Phrase>{label} </Phrase>
       <Icon name="right" />
     </button>
   )
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent): void => {
-      if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return
-      if ((event.target as Element | null)?.closest('input, textarea, select, [role="dialog"]')) return
-      if (event.key === 'j') step(1)
-      else if (event.key === 'k') step(-1)
-      else return
-      event.preventDefault()
-    }
-    document.addEventListener('keydown', onKey)
-    return () => document.removeEventListener('keydown', onKey)
-  }, [])
+  const step = (event: KeyboardEvent): void => {
+    const by = { j: 1, k: -1 }[event.key]
+    if (by === undefined) return
+    event.preventDefault()
+    goTo(Math.min(Math.max(exchangeInView() + by, 0), CONNECTION_TEXT.length - 1))
+  }
+  usePageKeys(step, (event) => event.altKey || isForControl(event))
   return (
     <>
       <p className="lesson-lead">

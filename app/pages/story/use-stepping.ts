@@ -1,8 +1,9 @@
 /** A story's current panel and its presentation mode. Both are stored in the URL, and both have keyboard shortcuts. */
 import { useEffectEvent, useLayoutEffect, useState } from 'react'
-import { inPageLink, isShortcut, type LinkTo, stepsOfKey } from '../../features/story/stepper.tsx'
+import { inPageLink, isNoStep, type LinkTo, stepsOfKey } from '../../features/story/stepper.tsx'
 import { currentEntry, currentUrl, pushUrl, replaceUrl } from '../../routing/browser-history.ts'
 import { readPresent, writePresent } from '../../routing/router.ts'
+import { usePageKeys } from '../../ui/use-page-keys.ts'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 
 /** `anchors` are those of the introduction, the steps and the ending. */
@@ -38,8 +39,7 @@ export function useStepping(
     else if (document.fullscreenElement) void document.exitFullscreen()
   }
 
-  const onKey = useEffectEvent((event: KeyboardEvent): void => {
-    if (!isShortcut(event)) return
+  usePageKeys((event) => {
     if (event.key === 'Escape' && isPresenting) return present(false)
     const by = stepsOfKey(event.key, isPresenting)
     const pressesButton = event.key === ' ' && document.activeElement?.matches('button, summary')
@@ -47,14 +47,12 @@ export function useStepping(
     event.preventDefault()
     // Read the URL, not `chosen`: several keystrokes can arrive before the next render.
     go(readIndexFromUrl() + by)
-  })
+  }, isNoStep)
   const onFullscreen = useEffectEvent((): void => {
     if (!document.fullscreenElement) present(false)
   })
-  // A layout effect, so that the listener exists when the keystrokes buffered before hydration are replayed.
   useLayoutEffect(() => {
     const stop = new AbortController()
-    document.addEventListener('keydown', (event) => onKey(event), { signal: stop.signal })
     document.addEventListener('fullscreenchange', () => onFullscreen(), { signal: stop.signal })
     return () => {
       stop.abort()

@@ -1,11 +1,10 @@
 /** Moves the selection to the previous, next or parent field: by button, or by key from anywhere. */
-import { useEffect, useEffectEvent } from 'react'
 import type { Layout } from '../../../codec/index.ts'
 import { nextLeaf, previousLeaf } from '../grid/leaves.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { isCharacter, isTextField } from '../../ui/keys.ts'
-import { isOverlayOpen } from '../../ui/overlay.ts'
+import { usePageKeys } from '../../ui/use-page-keys.ts'
 import { typeIntoSelection } from '../editors/type-to-edit.ts'
 import type { InspectedNode } from './crumbs.tsx'
 
@@ -22,19 +21,14 @@ const select = ({ bytes, layout }: InspectedNode, row: number): void =>
  * Handles the keys of `MOVES` anywhere on the page. Grid, tree and editors take precedence if they handle the same key.
  */
 export function useGoToKeys(node: InspectedNode | undefined): void {
-  const onKey = useEffectEvent((event: KeyboardEvent): void => {
+  usePageKeys((event) => {
     const move = MOVES.find(({ key }) => key === event.key)
-    if (!node || !move || event.defaultPrevented || belongsElsewhere(event) || typeIntoSelection(event)) return
+    if (!node || !move || typeIntoSelection(event)) return
     const to = move.find(node.layout, node.row)
     if (to < 0) return
     event.preventDefault()
     select(node, to)
-  })
-  useEffect(() => {
-    const stop = new AbortController()
-    document.addEventListener('keydown', (event) => onKey(event), { signal: stop.signal })
-    return () => stop.abort()
-  }, [])
+  }, belongsElsewhere)
 }
 
 /** The buttons that select the previous, the next and the parent field. */
@@ -60,6 +54,5 @@ export function GoTo(node: InspectedNode) {
   )
 }
 
-/** Whether the key is part of a text, of a shortcut of the browser, or meant for a dialog or menu over the page. */
-const belongsElsewhere = (event: KeyboardEvent): boolean =>
-  !isCharacter(event) || isOverlayOpen() || isTextField(event.target)
+/** Whether the key is part of a text, or of a shortcut of the browser. */
+const belongsElsewhere = (event: KeyboardEvent): boolean => !isCharacter(event) || isTextField(event.target)

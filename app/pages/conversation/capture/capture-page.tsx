@@ -1,5 +1,5 @@
 /** The page of a capture, of another file with many frames, or of live traffic: its tabs, and the selected exchange. */
-import { type ReactNode, Suspense, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
+import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react'
 import { visibleText } from '../../../../codec/index.ts'
 import { currentEntry, currentUrl, goBack, pushUrl } from '../../../routing/browser-history.ts'
 import {
@@ -22,7 +22,7 @@ import { Splitter } from '../../../ui/splitter.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { syncUrl } from './capture-url.ts'
 import { Chips, ConversationList, SearchNotes, type TabProps } from './conversation-list.tsx'
-import { focusList, isPageKey } from './conversation-rows.tsx'
+import { focusList } from './conversation-rows.tsx'
 import { ExchangeView } from './exchange-view.tsx'
 import { openFromUrl } from './open-from-url.ts'
 import { acceptInput } from '../../../features/paste/accept-input.ts'
@@ -34,6 +34,7 @@ import { Overview } from './overview/overview.tsx'
 import { RecordsView } from '../../../features/records/records-view.tsx'
 import type { RecordRow } from '../../../workers/conversation/record-list.ts'
 import { Tabs } from '../../../ui/tabs.tsx'
+import { isForControl, usePageKeys } from '../../../ui/use-page-keys.ts'
 import { FindingStory } from '../finding/lazy-finding.ts'
 import { LiveHead } from '../live/live-head.tsx'
 import { NoTap } from '../live/live-notices.tsx'
@@ -179,12 +180,12 @@ export function CapturePage({ visit, paste }: CapturePageProps) {
     if (isServedByCli()) for (const part of ESSENTIAL_PARTS) void part.preload()
   }, [])
   useEffect(() => syncUrl(visit, isPaste), [visit, isPaste])
-  const closeIfShown = useEffectEvent((): boolean => {
+  const closeIfShown = (): boolean => {
     const isShown = exchange !== null && (isOpen || !matchMedia(ONE_PART).matches)
     if (isShown) close()
     return isShown
-  })
-  useEffect(() => listenForKeys(() => closeIfShown()), [])
+  }
+  usePageKeys((event) => handleKey(event, closeIfShown), isForWidget)
   const isLog = state?.log !== undefined
   usePageCommands(useMemo(() => ({ isLog }), [isLog]))
   const isDone = state?.phase === 'done'
@@ -306,23 +307,24 @@ function CaptureSequence({ state, onOpen }: TabProps) {
   )
 }
 
+/** In a tree or a grid, the page's keys need Alt. */
+const isForWidget = (event: KeyboardEvent): boolean =>
+  isForControl(event) ||
+  (!event.altKey && event.target instanceof Element && event.target.closest('[role=tree], [role=grid]') !== null)
+
 /** J and K step, F focuses the filter, and P pauses live traffic. Escape closes the exchange, or else clears the filter. */
-function listenForKeys(closeExchange: () => boolean): () => void {
-  const onKey = (event: KeyboardEvent): void => {
-    const { key } = event
-    // A finding has keys of its own.
-    if (!isPageKey(event) || captureConversation.store.getState().finding !== '') return
-    if (key === 'Escape' && (event.repeat || closeExchange())) return event.preventDefault()
-    const tap = captureConversation.store.getState().state?.tap
-    if (key === 'j' || key === 'k') captureConversation.showList()
-    if (key === 'j') captureConversation.step(1)
-    else if (key === 'k') captureConversation.step(-1)
-    else if (key === 'f') document.getElementById(FILTER_FIELD)?.focus()
-    else if (key === 'p' && tap) captureConversation.pause(!tap.isPaused)
-    else if (key === 'Escape' && captureConversation.store.getState().filter !== '') captureConversation.filter('')
-    else return
-    event.preventDefault()
-  }
-  document.addEventListener('keydown', onKey)
-  return () => document.removeEventListener('keydown', onKey)
+function handleKey(event: KeyboardEvent, closeExchange: () => boolean): void {
+  const { key } = event
+  // A finding has keys of its own.
+  if (captureConversation.store.getState().finding !== '') return
+  if (key === 'Escape' && (event.repeat || closeExchange())) return event.preventDefault()
+  const tap = captureConversation.store.getState().state?.tap
+  if (key === 'j' || key === 'k') captureConversation.showList()
+  if (key === 'j') captureConversation.step(1)
+  else if (key === 'k') captureConversation.step(-1)
+  else if (key === 'f') document.getElementById(FILTER_FIELD)?.focus()
+  else if (key === 'p' && tap) captureConversation.pause(!tap.isPaused)
+  else if (key === 'Escape' && captureConversation.store.getState().filter !== '') captureConversation.filter('')
+  else return
+  event.preventDefault()
 }

@@ -2,7 +2,6 @@
 import { type ComponentType, memo, useEffect, useRef } from 'react'
 import { formatDuration, formatSize, OUTCOME_LABELS, visibleText } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
-import { isOverlayOpen } from '../../../ui/overlay.ts'
 import { Phrase } from '../../../ui/phrase.tsx'
 import { VirtualList } from '../../../ui/virtual-list.tsx'
 import type { ConversationRow, ExchangeRow, TapState } from '../../../workers/conversation/types.ts'
@@ -90,15 +89,6 @@ export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen, 
 
 export const focusList = (): void =>
   document.querySelector<HTMLElement>('.exchange-rows, .record-table, .sequence-rows')?.focus()
-
-/**
- * Whether a keystroke is for the page's shortcuts, such as J. They work everywhere except in inputs, trees and grids.
- */
-export function isPageKey({ target, defaultPrevented, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
-  if (defaultPrevented || ctrlKey || metaKey || isOverlayOpen() || !(target instanceof HTMLElement)) return false
-  if (target.matches('input, textarea, select, [contenteditable]')) return false
-  return altKey || !target.closest('[role=tree], [role=grid]')
-}
 
 export const idOf = (frame: number): string => `exchange-${String(frame)}`
 

@@ -1,5 +1,5 @@
 /** A finding as a story: its sentence on top, the arrows of its evidence, and beside them one step at a time. */
-import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import {
   type EvidenceRow,
   findById,
@@ -13,11 +13,12 @@ import { useConversation, useConversationState } from '../../../features/convers
 import { closeShare, useShare } from '../../../features/share/use-share.ts'
 import type { ShowSource } from '../../../features/state/state-value.tsx'
 import { useStateQuery } from '../../../features/state/use-state-query.ts'
-import { inPageLink, isShortcut, type LinkTo, Stepper, stepsOfKey } from '../../../features/story/stepper.tsx'
+import { inPageLink, isNoStep, type LinkTo, Stepper, stepsOfKey } from '../../../features/story/stepper.tsx'
 import { type Band, StoryDiagram } from '../../../features/story/story-diagram.tsx'
 import { currentUrl } from '../../../routing/browser-history.ts'
 import { Icon } from '../../../ui/icons.tsx'
 import { announce } from '../../../ui/messages.ts'
+import { usePageKeys } from '../../../ui/use-page-keys.ts'
 import { Phrase } from '../../../ui/phrase.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { Advice, Effects, Severity } from '../capture/overview/findings.tsx'
@@ -115,18 +116,15 @@ function OpenFinding({ finding, all, state, onOpenFrame }: OpenFindingProps) {
     step > evidence.length
       ? linkToFinding(next?.id ?? finding.cause ?? '')
       : inPageLink(hrefOf(id, step), () => go(step))
-  const onKey = useEffectEvent((event: KeyboardEvent): void => {
-    const by = isShortcut(event) ? stepsOfKey(event.key) : undefined
+  usePageKeys((event) => {
+    const by = stepsOfKey(event.key)
     if (by === undefined) return
     event.preventDefault()
     // Read the store, not `at`: several keystrokes can arrive before the next render.
     go(Math.min(conversation.store.getState().findingStep, evidence.length) + by)
-  })
+  }, isNoStep)
   useLayoutEffect(() => {
     root.current!.querySelector<HTMLElement>('.story-stepper .button-solid')!.focus({ preventScroll: true })
-    const listener = (event: KeyboardEvent): void => onKey(event)
-    document.addEventListener('keydown', listener)
-    return () => document.removeEventListener('keydown', listener)
   }, [])
   const unfold = (row: SequenceRow): void => {
     if (!row.range) return

@@ -1,8 +1,9 @@
 /** Ctrl+F on the decode page: it searches the frame, unless most of the text is about something else. */
-import { asksForFind } from '../../../features/pane/use-find-key.ts'
+import { isNoFindKey } from '../../../features/pane/use-find-key.ts'
 import { findSelectedItem } from '../../../features/paste/paste-items.ts'
 import type { Paste } from '../../../features/paste/paste.ts'
 import { bufferKeys, discardInput } from '../../../ui/input-buffer.ts'
+import { usePageKeys } from '../../../ui/use-page-keys.ts'
 import { findBox } from './insert-text.ts'
 
 /** With more lines around the selected exchange, the text is a log, which the browser's search is for. */
@@ -22,11 +23,11 @@ export function isFrameTheSubject(paste: Paste): boolean {
   return otherLines <= MAX_OTHER_LINES
 }
 
-/** While a paste is read, Ctrl+F and the keys after it wait for its frame. Returns a cleanup function. */
-export function holdEarlyFind(paste: Paste): () => void {
-  const onKey = (event: KeyboardEvent): void => {
+/** While a paste is read, Ctrl+F and the keys after it wait for its frame. */
+export function useEarlyFind(paste: Paste): void {
+  usePageKeys((event) => {
     const { status, text } = paste.state
-    if (status !== 'reading' || !asksForFind(event)) return
+    if (status !== 'reading') return
     // The key cannot be given back to the browser later.
     const mayBeLog = text.split('\n', MAX_OTHER_LINES + 1).length > MAX_OTHER_LINES
     if (mayBeLog) return
@@ -43,7 +44,5 @@ export function holdEarlyFind(paste: Paste): () => void {
       })
     })
     bufferKeys(read, event)
-  }
-  document.addEventListener('keydown', onKey)
-  return () => document.removeEventListener('keydown', onKey)
+  }, isNoFindKey)
 }

@@ -15,7 +15,7 @@ import { Button } from '../../../ui/button.tsx'
 import { lazyPart } from '../../../ui/lazy-part.tsx'
 import { hasList } from './describe-paste.ts'
 import { useClientChoiceWhile } from './errors/client-choice.tsx'
-import { holdEarlyFind, MAX_LISTED_FRAMES } from './find-in-paste.ts'
+import { MAX_LISTED_FRAMES, useEarlyFind } from './find-in-paste.ts'
 import { appendText, findBox, keepFocusThroughSteps, replaceByFiles } from './insert-text.ts'
 import { ItemList } from './item-list.tsx'
 import { namesConversation } from './linked-paste.ts'
@@ -75,7 +75,7 @@ function PasteViews({ visit }: { readonly visit: Visit }) {
   }, [paste, visit])
   useLayoutEffect(() => (view === 'text' ? keepFocusThroughSteps(paste) : undefined), [paste, view])
   useLayoutEffect(() => forgetOldAnnouncements(paste), [paste])
-  useLayoutEffect(() => holdEarlyFind(paste), [paste])
+  useEarlyFind(paste)
   const isLong = usePasteState(({ pastedFrames }) => pastedFrames > (lacksText ? 1 : MAX_LISTED_FRAMES))
   useLayoutEffect(() => {
     if (isLong && view === 'text') goToConversation()
