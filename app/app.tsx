@@ -6,6 +6,7 @@ import { MessageArea } from './ui/message-area.tsx'
 import { PendingOverlay } from './ui/overlay.ts'
 import { useView, viewStore } from './ui/view-store.ts'
 import { PAGES } from './page-table.tsx'
+import { CapturePage } from './pages/conversation/lazy-parts.ts'
 import { currentUrl } from './routing/browser-history.ts'
 import { listenForNavigation, readPresent, restoreScrollAfterLoad, useVisit } from './routing/router.ts'
 import { listenForShortcuts } from './shell/shortcuts.ts'
@@ -53,7 +54,8 @@ export function App({ onInteractive }: AppProps) {
   }, [])
   useEffect(() => {
     // A drag probably brings a file, so load the page that will show it.
-    document.addEventListener('dragenter', () => void PAGES.paste.preload?.(), { once: true })
+    const preload = (): void => void Promise.all([PAGES.paste.preload?.(), CapturePage.preload()])
+    document.addEventListener('dragenter', preload, { once: true })
   }, [])
   useEffect(() => {
     // Present is a mode of the page's share dialog, except in a story.

@@ -1,6 +1,7 @@
 /** The pages of the site, by the route that leads to each. The editor is part of the first script. */
 import { type ComponentType } from 'react'
 import { ApiPage } from './pages/api/api-page.tsx'
+import { preloadParts } from './pages/conversation/lazy-parts.ts'
 import { UnknownPage } from './pages/unknown/unknown-page.tsx'
 import { asPage, lazyPart, type LazyPart } from './ui/lazy-part.tsx'
 import { returnBorrowedSchemas, consumeLinkedSchemas } from './features/schemas/start-schemas.ts'
@@ -37,7 +38,8 @@ export const PAGES: Readonly<Record<Visit['route']['page'], ComponentType<PagePr
     ),
     story: lazyPart(async () => (await import('./pages/story/story-page.tsx')).loadStoryPage(), 'This story', asPage),
     paste: lazyPart(
-      async () => (await import('./pages/conversation/conversation-page.tsx')).default,
+      async () =>
+        (await Promise.all([import('./pages/conversation/conversation-page.tsx'), preloadParts()]))[0].default,
       'The decoder',
       asPage,
     ),

@@ -7,6 +7,7 @@ import { pinVersion } from '../../codec/testdata/pinned-versions.ts'
 import { App } from '../app.tsx'
 import { selectionStore } from '../document/selection.ts'
 import { PAGES } from '../page-table.tsx'
+import { DECODER_PARTS } from '../pages/conversation/lazy-parts.ts'
 import { resetHistoryWrites } from '../routing/browser-history.ts'
 import { activate, activePaste } from '../features/paste/active-paste.ts'
 import { Paste } from '../features/paste/paste.ts'
@@ -36,6 +37,7 @@ export async function renderApp(url: string, viewport: Viewport = { width: 1440,
   history.pushState(null, '', absoluteUrl(pinVersion(url)))
   const { route } = beginVisits()
   await Promise.all([PAGES[route.page].preload?.(), loadDescriptions(), MenuContent.preload(), ContextMenu.preload()])
+  if (route.page === 'paste') await Promise.all(DECODER_PARTS.map((part) => part.preload()))
   await act(() => Promise.resolve(render(<App />)))
   return userEvent.setup()
 }

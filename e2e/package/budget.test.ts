@@ -36,6 +36,13 @@ it('starts every API page with at most 430 kB of scripts, gzipped', () => {
   expect(starts.at(-1)?.bytes).toBeGreaterThan(50_000)
 })
 
+it('names at most 710 kB of scripts for a first paste, and no capture page among them', () => {
+  const scripts = initialScripts('decode/index.html')
+  expect(scripts).toContainEqual(expect.stringContaining('paste-worker'))
+  expect(scripts.filter((file) => readFileSync(file, 'utf8').includes('capture-panel'))).toEqual([])
+  expect(scripts.reduce((sum, file) => sum + sizeOf(file), 0)).toBeLessThanOrEqual(710_000)
+})
+
 it('asks Chromium to compile the editor during its download', () => {
   const [largest] = initialScripts('api/Produce/index.html').sort((a, b) => sizeOf(b) - sizeOf(a))
   expect(readFileSync(largest!, 'utf8').split('\n', 1)).toEqual(['//# allFunctionsCalledOnLoad'])

@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test'
 import { encodeFrame, incidentBytes } from '#sources'
 import { startDrop } from '../support/conversation.ts'
 import { expectStored } from '../support/stored-documents.ts'
-import { BROKEN, expectBytes, items, REPAIRED, paste, pastedGrid } from '../support/paste.ts'
+import { box, BROKEN, expectBytes, items, REPAIRED, paste, pastedGrid } from '../support/paste.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
 
 const METADATA = '00000014 0003 0001 00000007 0006 636c69656e74 00000000'
@@ -83,6 +83,43 @@ test('a file that is too large for a text is there again after a reload', async 
   await page.reload()
   await expect(items(page).first()).toHaveAttribute('aria-setsize', '40')
   await expect(pastedGrid(page, REQUEST)).toBeVisible()
+})
+
+test('a pasted conversation stores Read as, and its undo leaves the text and other frames alone', async ({ page }) => {
+  const join = (correlationId: number): string => {
+    const body = { protocolType: 'own', protocols: [{ name: 'first', metadata: Uint8Array.of(0, 0, 48, 57) }] }
+    return Buffer.from(
+      encodeFrame({ side: 'request', apiKey: 11, version: 5, header: { correlationId }, body }),
+    ).toString('hex')
+  }
+  const exchanges = page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option')
+  const metadata = page.locator('[data-path="body.Protocols[0].Metadata"]')
+  const undo = page.getByRole('button', { name: 'Undo', exact: true })
+  await paste(page, join(1))
+  await box(page).fill(`${join(1)}\n${join(2)}`)
+  await page.getByRole('button', { name: 'Open as a conversation' }).click()
+  await page.getByRole('tab', { name: /^Exchanges/ }).click()
+  await exchanges.last().click()
+  await expect(undo).toBeDisabled()
+  await metadata.click({ button: 'right' })
+  await page.getByRole('menuitem', { name: 'Read as' }).click()
+  await page
+    .getByRole('menuitemradio', { name: /int32|integer/i })
+    .first()
+    .click()
+  await expect(page.getByRole('tree')).toContainText('12345')
+  await expect(undo).toBeEnabled()
+  await exchanges.first().click()
+  await expect(undo).toBeDisabled()
+  await exchanges.last().click()
+  await expect(page.getByRole('tree')).toContainText('12345')
+  await page.getByRole('button', { name: 'Show the frames' }).click()
+  await items(page).last().click()
+  await expect(page.getByRole('tree')).toContainText('12345')
+  await page.goBack()
+  await expectStored(page, [/^Pasted bytes, JoinGroup v5 request and 1 more: .*Metadata/s])
+  await page.reload()
+  await expect(page.getByRole('tree')).toContainText('12345')
 })
 
 test('a text with a password is not stored, and the page says so', async ({ page }) => {

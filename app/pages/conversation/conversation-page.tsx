@@ -3,7 +3,6 @@
  * Files that were given to `wirescope serve` are fetched first, and opened as dropped files are.
  */
 import { useEffect, useState } from 'react'
-import { CapturePage } from './capture/capture-page.tsx'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { storedDocuments } from '../../features/recent/site-storage.ts'
 import { startPaste } from '../../features/paste/active-paste.ts'
@@ -11,6 +10,7 @@ import { Paste } from '../../features/paste/paste.ts'
 import { acceptInput } from '../../features/paste/accept-input.ts'
 import type { Visit } from '../../routing/router.ts'
 import { rememberFiles } from '../../features/conversation/stored-files.ts'
+import { CapturePage, namesCapture } from './lazy-parts.ts'
 import { PastePage } from './paste/paste-page.tsx'
 import { fetchFiles } from './served-files.ts'
 import '../../features/paste/paste-box.css'
@@ -53,7 +53,7 @@ async function openServedFiles(visit: Visit, signal: AbortSignal): Promise<Serve
 }
 
 export default function ConversationPage(props: { readonly visit: Visit }) {
-  const [isCapture] = useState(() => /[?&](capture|live)\b/.test(currentUrl().search))
+  const [isCapture] = useState(namesCapture)
   const [isServed] = useState(() => /[?&]serve\b/.test(currentUrl().search))
   if (isServed) return <ServedPage {...props} />
   return isCapture ? <CapturePage {...props} /> : <PastePage {...props} />

@@ -1,5 +1,5 @@
 /** A pasted or captured frame and its partner in the frame pane, with the inspector and the Share dialog. */
-import { type ComponentType, type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'react'
+import { type ComponentType, type ReactNode, Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import {
   DEPENDS_ON_READING,
   describePrinted,
@@ -33,7 +33,8 @@ import type { FoundFrame } from '../../workers/paste-types.ts'
 import { findMeant } from './find-meant.ts'
 import { lacksEnd, startsNoFrame } from './frame-documents.ts'
 import { OmittedRecords, OtherCandidates } from './other-candidates.tsx'
-import { ShareFrames } from '../../features/share/share-frames.tsx'
+import { ShareFrames } from './lazy-parts.ts'
+import { PendingOverlay } from '../../ui/overlay.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useView } from '../../ui/view-store.ts'
 import { usePageGrowth } from './use-page-growth.ts'
@@ -128,12 +129,14 @@ export function FramesPane({
       />
       {wrapInspector ? wrapInspector(inspector) : inspector}
       {isSharing && (
-        <ShareFrames
-          shown={shown}
-          current={pane.current}
-          showsFields={view.store.getState().mode === 'fields'}
-          onClose={closeShare}
-        />
+        <Suspense fallback={<PendingOverlay onLeave={closeShare} />}>
+          <ShareFrames
+            shown={shown}
+            current={pane.current}
+            showsFields={view.store.getState().mode === 'fields'}
+            onClose={closeShare}
+          />
+        </Suspense>
       )}
     </>
   )

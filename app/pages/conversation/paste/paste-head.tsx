@@ -17,7 +17,7 @@ import { describeErrorSource, describeSource, hasList, nameFound, nameUnread } f
 import { ClientChoice, useChosenClient } from './errors/client-choice.tsx'
 import { replaceByFiles, writeFramesAsHex } from './insert-text.ts'
 import { isLinkedSpec } from './linked-paste.ts'
-import { goToConversation, isConversation } from './pasted-conversation.tsx'
+import { goToConversation, isConversation } from './open-conversation.ts'
 import './paste-head.css'
 
 interface PasteHeadProps {

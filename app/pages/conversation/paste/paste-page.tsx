@@ -12,16 +12,17 @@ import { type PageCommands, usePageCommands } from '../../../routing/page-comman
 import type { Visit } from '../../../routing/router.ts'
 import { pageTitle } from '../../../text/page-title.ts'
 import { Button } from '../../../ui/button.tsx'
-import { lazyPart } from '../../../ui/lazy-part.tsx'
+import { asPage, lazyPart } from '../../../ui/lazy-part.tsx'
+import { PastedConversation } from '../lazy-parts.ts'
 import { hasList } from './describe-paste.ts'
 import { useClientChoiceWhile } from './errors/client-choice.tsx'
 import { MAX_LISTED_FRAMES, useEarlyFind } from './find-in-paste.ts'
 import { appendText, findBox, keepFocusThroughSteps, replaceByFiles } from './insert-text.ts'
 import { ItemList } from './item-list.tsx'
 import { namesConversation } from './linked-paste.ts'
+import { goToConversation, isConversation, openConversation } from './open-conversation.ts'
 import { PasteHead } from './paste-head.tsx'
 import { BoxFoot, Introduction, StartingPoints } from './paste-start.tsx'
-import { goToConversation, isConversation, openConversation, PastedConversation } from './pasted-conversation.tsx'
 import { SelectedFrame } from './selected-frame.tsx'
 import { pasteOf, startsEmpty, syncPaste } from './stored-paste.ts'
 import { TextEditor } from './text-editor.tsx'
@@ -83,7 +84,12 @@ function PasteViews({ visit }: { readonly visit: Visit }) {
   useEffect(() => {
     if (view === 'text') document.title = pageTitle({ page: 'paste' })
   }, [view])
-  if (view === 'conversation') return <PastedConversation visit={visit} />
+  if (view === 'conversation')
+    return (
+      <Suspense fallback={asPage(null)}>
+        <PastedConversation visit={visit} />
+      </Suspense>
+    )
   if (view === 'text' && !isLong) return <TextView lacksText={lacksText} isTyping={visit.handover.isTyping === true} />
   return (
     <main id="main" className="paste-page" tabIndex={-1} data-page="paste">

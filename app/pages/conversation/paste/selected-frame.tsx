@@ -1,5 +1,5 @@
 /** The selected frame of a paste beside its partner, or the selected record below its table. */
-import { useCallback, useEffect, useLayoutEffect, useMemo } from 'react'
+import { Suspense, useCallback, useEffect, useLayoutEffect, useMemo } from 'react'
 import { createPortal } from 'react-dom'
 import { describePrinted, specLabel } from '../../../../codec/index.ts'
 import { selectionStore } from '../../../document/selection.ts'
@@ -8,11 +8,11 @@ import type { PeerFrame } from '../../../features/compare/compare-menu.tsx'
 import { type Paste, usePaste } from '../../../features/paste/paste.ts'
 import type { FoundFrame, InputResult, PasteItem } from '../../../workers/paste-types.ts'
 import { FramesPane } from '../frames-pane.tsx'
+import { PastedRecords } from '../lazy-parts.ts'
 import { ApiQuestion } from './api-question.tsx'
 import { isPair } from './describe-paste.ts'
 import { isFrameTheSubject } from './find-in-paste.ts'
-import { goToConversation } from './pasted-conversation.tsx'
-import { PastedRecords } from './pasted-records.tsx'
+import { goToConversation } from './open-conversation.ts'
 import { useReports } from './use-reports.tsx'
 
 const MAX_PEERS = 8
@@ -43,7 +43,7 @@ export function SelectedFrame(props: SelectedFrameProps) {
   const hasTable = printed !== undefined || item.count > 1
   return (
     <>
-      {hasTable && <PastedRecords frames={frames} run={item} shown={right} />}
+      <Suspense>{hasTable && <PastedRecords frames={frames} run={item} shown={right} />}</Suspense>
       {printed?.record[printed.part] === null ? (
         <p className="paste-absent paste-note">{describePrinted(printed)}</p>
       ) : (

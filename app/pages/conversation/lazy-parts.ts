@@ -1,0 +1,38 @@
+/** The parts of the decoder that a paste of a few frames does not need. */
+import { currentUrl } from '../../routing/browser-history.ts'
+import { isServedByCli } from '../../routing/cli-assets.ts'
+import { asPage, lazyPart } from '../../ui/lazy-part.tsx'
+
+export const CapturePage = lazyPart(
+  async () => (await import('./capture/capture-page.tsx')).CapturePage,
+  'The capture',
+  asPage,
+)
+
+export const PastedConversation = lazyPart(
+  async () => (await import('./paste/pasted-conversation.tsx')).PastedConversation,
+  'The conversation',
+  asPage,
+)
+
+export const PastedRecords = lazyPart(
+  async () => (await import('./paste/pasted-records.tsx')).PastedRecords,
+  'The records',
+)
+
+export const ShareFrames = lazyPart(
+  async () => (await import('../../features/share/share-frames.tsx')).ShareFrames,
+  'The link',
+  'message',
+)
+
+export const DECODER_PARTS = [CapturePage, PastedConversation, PastedRecords, ShareFrames]
+
+export const namesCapture = (): boolean => /[?&](?:capture|live)\b/.test(currentUrl().search)
+
+/** Loads what the URL will need. A page of the CLI loads all of them, because the CLI can stop. */
+export async function preloadParts(): Promise<void> {
+  if (import.meta.env.SSR) return
+  if (isServedByCli()) await Promise.all(DECODER_PARTS.map((part) => part.preload()))
+  else if (namesCapture()) await CapturePage.preload()
+}
