@@ -105,3 +105,21 @@ test('the verdict gets the focus when undo removes the splitter of a diagnosis',
   await expect(pane.getByRole('separator')).toHaveCount(0)
   await expect(page.locator('.verdict p')).toBeFocused()
 })
+
+test('the editors are those of the tree: for an unknown SASL token, and with Down to the next row', async ({
+  page,
+}) => {
+  const token = (last: string): string => `00000016002400010000000100016300000007c1c2c3c4c5c6${last}`
+  const inB = (path: string) => page.locator(`.aligned-side:last-child[data-path="${path}"]`)
+  await page.goto('compare/')
+  await page.getByRole('textbox', { name: 'Input A' }).fill(token('c7'))
+  await page.getByRole('textbox', { name: 'Input B' }).fill(token('c8').replace('0001630', '0001640'))
+  await page.getByRole('button', { name: 'All fields' }).click()
+  await inB('body.AuthBytes').locator('.row-value').click()
+  await expect(inB('body.AuthBytes').locator('[data-editor]')).toBeFocused()
+  await inB('header.correlationId').locator('.row-value').click()
+  await page.keyboard.type('9')
+  await page.keyboard.press('ArrowDown')
+  await expect(inB('header.clientId')).toHaveClass(/is-selected/)
+  await expect(inB('header.correlationId').locator('.row-value')).toHaveText('9')
+})

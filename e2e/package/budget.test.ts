@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { listFolder } from '../../cli/process/folders.mjs'
-import { initialScripts, pagePaths } from './site-files.ts'
+import { filesNamedBy, initialScripts, pagePaths } from './site-files.ts'
 
 /** An alarm, not a goal: raise it rather than load a part of the editor lazily. */
 const BUDGET = 430_000
@@ -36,11 +36,13 @@ it('starts every API page with at most 430 kB of scripts, gzipped', () => {
   expect(starts.at(-1)?.bytes).toBeGreaterThan(50_000)
 })
 
-it('names at most 710 kB of scripts for a first paste, and no capture page among them', () => {
+it('downloads at most 710 kB for a first paste, without its fonts, and no capture page', () => {
   const scripts = initialScripts('decode/index.html')
   expect(scripts).toContainEqual(expect.stringContaining('paste-worker'))
   expect(scripts.filter((file) => readFileSync(file, 'utf8').includes('capture-panel'))).toEqual([])
-  expect(scripts.reduce((sum, file) => sum + sizeOf(file), 0)).toBeLessThanOrEqual(710_000)
+  const files = new Set(['dist/decode/index.html', ...scripts, ...filesNamedBy('decode/index.html')])
+  const counted = [...files].filter((file) => /\.(?:html|css|js)$/.test(file))
+  expect(counted.reduce((sum, file) => sum + sizeOf(file), 0)).toBeLessThanOrEqual(710_000)
 })
 
 it('asks Chromium to compile the editor during its download', () => {

@@ -1,7 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { encodeFragment } from '../../document/link-fragment.ts'
-import { selectionStore } from '../../document/selection.ts'
 import { PAGES } from '../../page-table.tsx'
 import { choose, find, hex, renderApp, type } from '../../testing/render-app.tsx'
 
@@ -59,35 +58,6 @@ test.each([
   await choose(user, await screen.findByRole('button', { name: 'More actions' }), ...items)
   await waitFor(() => expect(summary()).toContain('1 changed'))
   expect(bytesOfB().replace(/\s/g, '')).toBe(expected)
-})
-
-async function compareRequests(spec: string, a: string, b: string) {
-  const [request, response] = [Buffer.from(a, 'hex'), Buffer.from(b, 'hex')]
-  const query = `size%2Bheader%2Bbody~request~${spec}`
-  const user = await renderApp(`compare/?a=${query}&b=${query}#${encodeFragment({ request, response })}`)
-  await screen.findByRole('tree', { name: 'Aligned fields' })
-  return user
-}
-
-const valueOfB = (path: string) => find(`.aligned-side:last-child[data-path="${path}"] .row-value`)
-
-test('an unknown SASL token has the editor of the tree', async () => {
-  const token = (last: string): string => `00000016002400010000000100016300000007c1c2c3c4c5c6${last}`
-  const user = await compareRequests('36~1', token('c7'), token('c8'))
-  await user.click(valueOfB('body.AuthBytes'))
-  expect(document.activeElement).toBe(find('.aligned-side.is-selected [data-editor]'))
-})
-
-test('Down in an input goes to the next row, as in the tree', async () => {
-  const user = await compareRequests('3~9', ORDERS, OTHERS)
-  await user.click(screen.getByRole('button', { name: 'All fields' }))
-  await user.click(valueOfB('body.AllowAutoTopicCreation'))
-  await user.keyboard('{ArrowDown}')
-  expect(selectionStore.getState().selected?.path).toBe('body.IncludeClusterAuthorizedOperations')
-  await user.click(valueOfB('body.Topics[0].Name'))
-  await user.keyboard('{ArrowDown}')
-  expect(selectionStore.getState().selected?.path).not.toBe('body.Topics[0].Name')
-  expect(document.activeElement).toBe(screen.getByRole('tree', { name: 'Aligned fields' }))
 })
 
 const schemaLine = () => find('.compare-schema').textContent
