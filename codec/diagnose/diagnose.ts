@@ -133,9 +133,10 @@ export function diagnose(
   const { opened: layout } = probe
   // With a known cause, an odd name is only one of its consequences.
   const isExplained = rootCause !== undefined && rootCause.code === causes[0]?.code
-  const remarks = foreign
-    ? []
-    : [...(lacksSize ? [SIZE_MISSING] : []), ...remarksOn(layout, expectedId, !isExplained, chosen.hasStandIns)]
+  // A refusal that has its v0 body is only decoded in the wrong version.
+  const isTrue = ({ code }: Remark): boolean => code !== 'refused-as-asked' || rootCause?.code !== 'error-35-v0'
+  const ofLayout = foreign ? [] : remarksOn(layout, expectedId, !isExplained, chosen.hasStandIns).filter(isTrue)
+  const remarks = lacksSize && !foreign ? [SIZE_MISSING, ...ofLayout] : ofLayout
   return {
     layout,
     spec: { ...spec, ...namedBy(plain, spec) },

@@ -100,8 +100,7 @@ export function remarksOn(layout: Layout, expectedId?: number, checksValues = tr
       layout.value(row) === ERROR.UNSUPPORTED_VERSION
     ) {
       if (version === 0) add('refused', 'info', row)
-      // With a known cause, the body is not of this version.
-      else if (checksValues) add('refused-as-asked', 'warning', row)
+      else add('refused-as-asked', 'warning', row)
     }
     if (schema?.name === 'ProduceRequest' && name === 'Acks' && layout.value(row) === 0) add('no-answer', 'info', row)
   }

@@ -247,6 +247,8 @@ it('leaves a refusal of ApiVersions alone', () => {
   expect(explanation.code).toBe('error-35-v0')
   expect(explanation.rewrite ?? explanation.noRewrite).toBeUndefined()
   const api = getApi('ApiVersions')!
+  const { bytes } = layOut(api, 'response', 0, refusal)
+  expect(diagnose(bytes, { format: 'size+header+body', side: 'response', apiKey: 18, version: 3 }).remarks).toEqual([])
   const check = (response: Value): string[] =>
     checkResponse(layOut(api, 'response', 0, response), layOut(api, 'request', 3, {})).map(({ code }) => code)
   expect(check(refusal)).toEqual([])
