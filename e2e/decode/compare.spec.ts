@@ -116,7 +116,7 @@ test('the editors are those of the tree: for an unknown SASL token, and with Dow
   await page.getByRole('textbox', { name: 'Input B' }).fill(token('c8').replace('0001630', '0001640'))
   await page.getByRole('button', { name: 'All fields' }).click()
   await inB('body.AuthBytes').locator('.row-value').click()
-  await expect(inB('body.AuthBytes').locator('[data-editor]')).toBeFocused()
+  await expect(inB('body.AuthBytes').getByRole('textbox')).toBeFocused()
   await inB('header.correlationId').locator('.row-value').click()
   await page.keyboard.type('9')
   await page.keyboard.press('ArrowDown')

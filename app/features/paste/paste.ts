@@ -314,4 +314,7 @@ export const PasteProvider = Context.Provider
 /** The paste around the calling component. */
 export const usePaste = (): Paste => useContext(Context)!
 
+/** For a part that a capture shows too. */
+export const useOptionalPaste = (): Paste | undefined => useContext(Context)
+
 export const usePasteState = <T>(pick: (state: PasteState) => T): T => useStore(usePaste().store, pick)
