@@ -29,7 +29,7 @@ export type RemarkCode =
   | 'old-for-zstd' // a batch compressed with zstd in a version that has none
   | 'software-name' // a name or version of the client's software that brokers refuse
   | 'late-records' // a batch with a record that is later than its maxTimestamp
-  | 'no-max-timestamp' // the same where maxTimestamp is -1
+  | 'no-max-timestamp' // the same where maxTimestamp is -1 or 0
 
 export interface Remark extends FieldLocation {
   readonly code: RemarkCode
@@ -184,7 +184,7 @@ const SENTENCES: Record<RemarkCode, string> = {
   'late-records':
     "a record is $ later than the batch's maxTimestamp. Check that each timestampDelta is in milliseconds since baseTimestamp. If they are, correct maxTimestamp",
   'no-max-timestamp':
-    "maxTimestamp is not set (-1), although the records have timestamps. Apache Kafka's brokers set it when they append a produced batch, but other implementations may rely on it",
+    "maxTimestamp is not set, although the records have timestamps. Apache Kafka's brokers set it when they append a produced batch, but other implementations may rely on it",
 }
 
 function describeRemark(code: RemarkCode, expected: number | undefined, late: Remark['late']): string {

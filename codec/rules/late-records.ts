@@ -25,6 +25,9 @@ export interface LateRecords extends Range {
   readonly lateBy: number
 }
 
+/** Kafka's marker, and what a field holds that nobody has assigned. */
+const UNSET_TIMES: readonly number[] = [Number(NO_TIMESTAMP), 0]
+
 /** Undefined also if the broker has set the batch's times, or it has none. */
 function checkBatch(batch: Field, decompressed: readonly Layout[]): LateRecords | undefined {
   const isSetByBroker = (batch.get('attributes').number & (LOG_APPEND_TIME | DELETE_HORIZON)) !== 0
@@ -35,7 +38,7 @@ function checkBatch(batch: Field, decompressed: readonly Layout[]): LateRecords 
   const latest = latestTimestamp(batch, decompressed) ?? NaN
   if (Number.isNaN(latest) || latest <= max) return undefined
   const place = { path: layout.path(row), start: layout.start(row), end: layout.end(row) }
-  return { ...place, isUnset: max === Number(NO_TIMESTAMP), latest, lateBy: latest - max }
+  return { ...place, isUnset: UNSET_TIMES.includes(max), latest, lateBy: latest - max }
 }
 
 /** The batches with a record that is later than their maxTimestamp. `decompressed` are the batches that are open. */

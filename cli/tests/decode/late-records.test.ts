@@ -66,6 +66,11 @@ describe.each([
     expect(remarks[0]!.message).toContain('This occurs in 2 batches.')
   })
 
+  it('a maxTimestamp of 0 is not set either', async () => {
+    const batch = await batchWith({ deltas: [0, 4], max: 0n, attributes })
+    expect(await remarksOn(inProduce(batch))).toMatchObject([{ code: 'no-max-timestamp', severity: 'info' }])
+  })
+
   it('responses and segments get it too', async () => {
     const late = await batchWith({ deltas: [0, 4], max: BASE, attributes })
     const body = { responses: [{ topic: 'yarns', partitions: [{ records: late }] }] }
