@@ -187,7 +187,7 @@ const SENTENCES: Record<RemarkCode, string> = {
     "maxTimestamp is not set, although the records have timestamps. Apache Kafka's brokers set it when they append a produced batch, but other implementations may rely on it",
 }
 
-function describeRemark(code: RemarkCode, expected: number | undefined, late: Remark['late']): string {
+function describeRemark({ code, expected, late }: Remark): string {
   if (!late) return `${SENTENCES[code]}${expected === undefined ? '' : `. It should be ${expected}`}.`
   const latest = expected === undefined ? '' : ` The latest record has ${expected}.`
   const places = late.batches > 1 ? ` This occurs in ${formatCount(late.batches, 'batch', 'batches')}.` : ''
@@ -195,5 +195,5 @@ function describeRemark(code: RemarkCode, expected: number | undefined, late: Re
 }
 
 /** One sentence or two with the offset and the path. */
-export const formatRemark = ({ code, offset, path, expected, late }: Remark): string =>
-  `At 0x${hexDigits(offset)}, ${path === '' ? '' : `${path}: `}${describeRemark(code, expected, late)}`
+export const formatRemark = (remark: Remark): string =>
+  `At 0x${hexDigits(remark.offset)}, ${remark.path === '' ? '' : `${remark.path}: `}${describeRemark(remark)}`
