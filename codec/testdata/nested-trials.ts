@@ -77,7 +77,7 @@ export const inEnvelope: Carrier = ([requestData]) => frameOf('request', 'Envelo
 const bodyOf = (name: string, version: number): Uint8Array =>
   encodeMessage(getMessage(name), version, sampleValue(getMessage(name), version, 'populated'))
 
-export const keyOf = (name: string): Uint8Array => concat([int16Bytes(getMessage(name).apiKey!), bodyOf(name, 0)])
+const keyOf = (name: string): Uint8Array => concat([int16Bytes(getMessage(name).apiKey!), bodyOf(name, 0)])
 
 function carriersOf({ name, kind, key, place }: RecordType): Carrier[] {
   if (name === 'ConsumerProtocolSubscription') return subscriptionCarriers('consumer')
