@@ -22,13 +22,15 @@ const ReportLine = lazyPart(async () => (await import('./paste/report-line.tsx')
 /** Undefined for a malformed frame, whose values can be misread. */
 function useReport({ shown, verdict, isStale }: JudgedFrame): FrameReport | undefined {
   const layout = useDocument(shown.document, (state) => state.layout)
+  const isLogin = useDocument(shown.document, ({ spec }) => spec.format?.startsWith('reading:sasl') === true)
   const isJudgedSound = verdict.level !== 'error' && isStale !== true
   return useMemo(() => {
-    const { side } = layout.subject
-    if (!side || !isJudgedSound || layout.problems.some(({ severity }) => isBroken(severity))) return undefined
+    const { side, kind } = layout.subject
+    const canHaveLine = side !== undefined || kind === 'records' || isLogin
+    if (!canHaveLine || !isJudgedSound || layout.problems.some(({ severity }) => isBroken(severity))) return undefined
     const errors = side === 'response' ? outlineFrame(layout).errors : []
     return { layout, errors, underReplicated: listUnderReplicated(layout) }
-  }, [layout, isJudgedSound])
+  }, [layout, isLogin, isJudgedSound])
 }
 
 /** Undefined if nothing is unusual. */

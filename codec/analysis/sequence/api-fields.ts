@@ -1,15 +1,19 @@
 /** The deciding fields of each API: what its arrows say. Error codes are added to every response. */
 import { assignment, partitions } from './partition-picks.ts'
 import {
+  aboveTree,
   batch,
   byDefault,
+  codecs,
   countOf,
   each,
   field,
   firstCount,
   flag,
+  loginUser,
   name,
   offsets,
+  pickAll,
   type Picker,
   records,
   fixedText,
@@ -25,6 +29,7 @@ const isZero = (value: unknown): boolean => value === 0
 const ifAccepted = (...picks: readonly Picker[]): Picker => when('ErrorCode', isZero, ...picks)
 const ifRejected = (...picks: readonly Picker[]): Picker => when('ErrorCode', (code) => code !== 0, ...picks)
 
+const RECORDS: Picker = (context) => pickAll([records, aboveTree(codecs)], context)
 const NEW_LEADER = ifRejected(each('CurrentLeader', known('LeaderId'), known('LeaderEpoch')))
 const EPOCH = known('ProducerEpoch|V3AndBelowProducerEpoch', 'epoch')
 const COMMITTED = partitions(field('CommittedOffset', { as: 'at' }))
@@ -48,7 +53,7 @@ const API_FIELDS: Readonly<Record<string, Sides>> = {
   Produce: [
     [
       partitions(
-        records,
+        RECORDS,
         batch(
           when(
             'producerId',
@@ -66,7 +71,7 @@ const API_FIELDS: Readonly<Record<string, Sides>> = {
     [partitions(field('FetchOffset')), assignment('ForgottenTopicsData', 'forgets', false)],
     [
       partitions(
-        records,
+        RECORDS,
         ifAccepted(
           known('HighWatermark'),
           when(
@@ -87,7 +92,7 @@ const API_FIELDS: Readonly<Record<string, Sides>> = {
   OffsetForLeaderEpoch: [[partitions(field('LeaderEpoch'))], [partitions(known('EndOffset'))]],
   ApiVersions: [[spaced(name('ClientSoftwareName'), name('ClientSoftwareVersion'))], [countOf('ApiKeys', 'API')]],
   SaslHandshake: [[name('Mechanism')], [ifRejected(field('Mechanisms'))]],
-  SaslAuthenticate: [[], [field('SessionLifetimeMs', { unless: [0] })]],
+  SaslAuthenticate: [[aboveTree(loginUser)], [field('SessionLifetimeMs', { unless: [0] })]],
   CreateTopics: [[each('Topics', name('Name'))], []],
 
   FindCoordinator: [[name('Key|CoordinatorKeys')], [known('NodeId')]],
@@ -134,7 +139,7 @@ const API_FIELDS: Readonly<Record<string, Sides>> = {
     [partitions(ACKNOWLEDGED), SHARE_SESSION],
     [
       partitions(
-        records,
+        RECORDS,
         each('AcquiredRecords', spaced(fixedText('FirstOffset', 'acquired'), offsets), field('DeliveryCount')),
         NEW_LEADER,
       ),

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import {
+  decodeAs,
   decodeFrame,
   describeReport,
   encodeFrame,
@@ -15,6 +16,7 @@ import {
   type Side,
   SIDES,
   type StructValue,
+  utf8Encode,
 } from '../../index.ts'
 import { largeFetch } from '../../testdata/large-frames.ts'
 
@@ -31,6 +33,10 @@ function response(name: string, version: number, body: StructValue): Layout {
   const spec = { side: 'response', apiKey: getApi(name)!.apiKey, version } as const
   return decodeFrame(encodeFrame({ ...spec, header: { correlationId: 1 }, body }), spec)
 }
+
+const [NONE, GZIP, ZSTD] = [0, 1, 4]
+const batchesWith = (...codecs: number[]): Promise<Uint8Array> =>
+  encodeRecords(codecs.map((attributes) => ({ attributes, records: [{ key: null, value: Uint8Array.of(1) }] })))
 
 describe.each(listApis())('$name', ({ name, versions: { lo, hi } }) => {
   const versions = Array.from({ length: hi - lo + 1 }, (_, i) => lo + i)
@@ -110,8 +116,24 @@ it('escapes and shortens names', () => {
 })
 
 it('says "each" of a count that several partitions share, and not of other values', async () => {
+  const records = await batchesWith(GZIP, GZIP)
+  const partitions = [100, 101, 102].map((partitionIndex) => ({
+    partitionIndex,
+    highWatermark: 2n,
+    lastStableOffset: 2n,
+    records,
+  }))
+  const layout = response('Fetch', 12, { responses: [{ topic: 'orders', partitions }] })
+  expect(textOf(labelFrame(layout))).toBe('orders [100, 101, 102], 2 records each, gzip, HighWatermark 2')
+})
+
+it('names a codec only with the partition that has it', async () => {
   const layout = decodeFrame(await largeFetch(3), { side: 'response', apiKey: 1, version: 12 })
-  expect(textOf(labelFrame(layout))).toBe('orders [100, 101, 102], 2 records each, HighWatermark 2')
+  expect(textOf(labelFrame(layout)).split('; ')).toEqual([
+    'orders-100, 2 records, HighWatermark 2',
+    'orders-101, 2 records, gzip, HighWatermark 2',
+    'orders-102, 2 records, HighWatermark 2',
+  ])
 })
 
 it.each([
@@ -139,4 +161,45 @@ it.each([
   }))
   const body = { topicData: [{ name: 'orders', partitionData }] }
   expect(textOf(labelFrame(decodeFrame(encodeFrame({ side: 'request', apiKey: 0, version: 9, body }))))).toMatch(label)
+})
+
+it.each([
+  [[NONE], 'orders-0, 1 record, Acks 1', ''],
+  [[ZSTD], 'orders-0, 1 record, zstd, Acks 1', 'compression zstd'],
+  [[GZIP, NONE, GZIP], 'orders-0, 3 records, gzip, uncompressed, Acks 1', 'compression gzip, uncompressed'],
+  [
+    [...Array<number>(499).fill(NONE), GZIP],
+    'orders-0, 500 records, uncompressed, gzip, Acks 1',
+    'compression uncompressed, gzip',
+  ],
+])('names each codec once, in a message and in bare batches (%#)', async (codecs, label, bareLabel) => {
+  const records = await batchesWith(...codecs)
+  const body = { acks: 1, topicData: [{ name: 'orders', partitionData: [{ records }] }] }
+  const parts = labelFrame(decodeFrame(encodeFrame({ side: 'request', apiKey: 0, version: 9, body })))
+  expect(textOf(parts)).toBe(label)
+  expect(textOf(labelFrame(decodeAs(records, { format: 'recordset' })))).toBe(bareLabel)
+})
+
+it('links the codec of a Fetch response to the first batch that has it', async () => {
+  const partitions = [{ highWatermark: 3n, lastStableOffset: 3n, records: await batchesWith(GZIP, ZSTD, ZSTD) }]
+  const parts = labelFrame(response('Fetch', 12, { responses: [{ topic: 'orders', partitions }] }))
+  expect(textOf(parts)).toBe('orders-0, 3 records, gzip, zstd, HighWatermark 3')
+  expect(parts.find(({ text }) => text === 'zstd')!.path).toMatch(/batch\[1\]\.attributes$/)
+})
+
+it.each([
+  ['\0alice\0hunter2', 'user alice'],
+  ['admin\0alice\0hunter2', 'user alice'],
+  ['n,,n=alice,r=nonce', 'user alice'],
+  ['n,a=admin,n=alice,r=nonce', 'user alice'],
+  ['n,a=alice,\x01auth=Bearer hunter2\x01\x01', 'user alice'],
+  ['n,,\x01auth=Bearer hunter2\x01\x01', ''],
+  ['c=biws,r=nonce,p=AAAA', ''],
+  ['alice\0hunter2\0', ''],
+  ['alice:hunter2', ''],
+])('labels the login %j as "%s", with and without a Kafka header', (message, label) => {
+  const authBytes = utf8Encode(message)
+  const framed = decodeFrame(encodeFrame({ side: 'request', apiKey: 36, version: 2, body: { authBytes } }))
+  const bare = decodeAs(Uint8Array.of(0, 0, 0, authBytes.length, ...authBytes), { format: 'reading:sasl-frame' })
+  expect([framed, bare].map((layout) => textOf(labelFrame(layout)))).toEqual([label, label])
 })

@@ -10,12 +10,12 @@ import type { ReportedError } from '../facts/frame-outline.ts'
 import { UNDER_REPLICATED } from '../facts/under-replicated.ts'
 import { picksOf } from './api-fields.ts'
 import type { LabelPart } from './diagram.ts'
-import { join, name, nameAt, type PickContext, shorten, text } from './picks.ts'
+import { codecs, join, loginUser, name, nameAt, type PickContext, shorten, text } from './picks.ts'
 
 function contextOf(layout: Layout, lacksRecords = false): PickContext {
   const topicName = (id: string): string => nameTopicId(id, layout.subject.topicNames)
   const row = Math.max(layout.row('body'), 0)
-  return { layout, row, topicName, rank: () => 0, lacksRecords, skipsCounts: true }
+  return { layout, row, topicName, rank: () => 0, lacksRecords, isAboveTree: true }
 }
 
 /** The partition or the name in the struct that has the code. */
@@ -85,12 +85,20 @@ export const stateReport = (report: FrameReport, reporter = 'It'): LabelPart[] =
   text('.'),
 ]
 
+/** Batches without a message around them, as in a log, and a SASL message without a Kafka header. */
+function labelBare(context: PickContext): LabelPart[] {
+  if (context.layout.subject.kind !== 'records') return loginUser(context)
+  const used = codecs(context)
+  return used.length === 0 ? [] : [text('compression '), ...used]
+}
+
 /** The label of a frame that reports no error. `lacksRecords`: whether it is from a log that omits them. */
 export function labelFrame(layout: Layout, lacksRecords?: boolean): LabelPart[] {
   const { apiKey, side } = layout.subject
   // Fields that the input omits could have any value.
-  if (apiKey === undefined || layout.problems.some(({ code }) => code === 'left-out')) return []
+  if (layout.problems.some(({ code }) => code === 'left-out')) return []
   const context = contextOf(layout, lacksRecords)
+  if (apiKey === undefined) return labelBare(context)
   const picked = join(picksOf(apiName(apiKey), side === 'response').map((pick) => pick(context)))
   if (side === 'response') return picked.length > 0 ? picked : [text('no error')]
   const group = name('GroupId')(context)

@@ -6,7 +6,8 @@ import { visibleText } from '../../bytes/visible-text.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { MASK } from '../../layout/secrets.ts'
-import { BatchCursor } from '../../records/batch-header.ts'
+import { BatchCursor, CONTROL } from '../../records/batch-header.ts'
+import { compressionOf } from '../../records/compression/codecs.ts'
 import { type LabelPart, shortenMiddle } from './diagram.ts'
 
 /** A struct of a frame, and what the conversation knows. */
@@ -20,8 +21,8 @@ export interface PickContext {
   readonly known?: string | undefined
   /** Whether the frame is from a log that omits its records. */
   readonly lacksRecords?: boolean
-  /** Whether the mere size of an array is not worth showing, because the frame's tree is in view. */
-  readonly skipsCounts?: boolean
+  /** Whether the label is above the frame's tree. It has more room than on an arrow, and needs no sizes of arrays. */
+  readonly isAboveTree?: boolean
 }
 
 /** Returns no parts if the frame lacks the field, or its value is not worth showing. */
@@ -256,6 +257,40 @@ function describeRecord(context: PickContext, format: string, part: string): Lab
   return state.length > 0 ? state : [valueAt(context, context.row, kind)]
 }
 
+export const aboveTree =
+  (pick: Picker): Picker =>
+  (context) =>
+    context.isAboveTree ? pick(context) : []
+
+/** `zstd`, or `gzip, uncompressed`: each codec once, linked to its first batch. Nothing if no batch is compressed. */
+export const codecs: Picker = (context) => {
+  const { layout } = context
+  const firstRows = new Map<string, number>()
+  for (const row of findRows(context, (one) => ['batch', 'message'].includes(layout.shape(one).role))) {
+    const attributes = childNamed(context, row, /^attributes$/)
+    const value = attributes < 0 ? undefined : layout.value(attributes)
+    if (typeof value !== 'number') continue
+    // Brokers never compress a marker, so it says nothing about the producer.
+    const isMarker = layout.shape(row).role === 'batch' && (value & CONTROL) !== 0
+    const codec = compressionOf(value)
+    if (!isMarker && !firstRows.has(codec)) firstRows.set(codec, attributes)
+  }
+  if (firstRows.size === 1 && firstRows.has('none')) return []
+  return join([...firstRows].map(([codec, row]) => [valueAt(context, row, codec === 'none' ? 'uncompressed' : codec)]))
+}
+
+/** The names of SCRAM and PLAIN. OAUTHBEARER has at most the last one, because its subject is inside the secret token. */
+const USER_ROWS = ['sasl.username', 'sasl.authenticationId', 'sasl.authorizationId']
+
+/** `user alice`, from a SASL message. */
+export const loginUser: Picker = (context) => {
+  const { layout } = context
+  const [row] = USER_ROWS.flatMap((words) =>
+    findRows(context, (one) => layout.shape(one).words === words && layout.value(one) !== '', 1),
+  )
+  return row === undefined ? [] : [text('user '), nameAt(context, row)]
+}
+
 const NAMING_TYPES = ['topicName', 'groupId', 'transactionalId', 'brokerId', 'producerId']
 
 /** For other APIs: the names that the schema marks, or else the size of the first array. */
@@ -281,7 +316,7 @@ export const byDefault: Picker = (context) => {
 
 /** `3 Groups`. */
 export const firstCount: Picker = (context) => {
-  if (context.skipsCounts) return []
+  if (context.isAboveTree) return []
   const [row] = findRows(context, (one) => isArray(context, one) && Number(context.layout.value(one)) > 0, 1)
   return row === undefined
     ? []
