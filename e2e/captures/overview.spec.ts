@@ -141,7 +141,7 @@ freshTest(
     await expect(page.getByRole('heading', { name: 'No findings', exact: true })).toBeVisible()
     await dropFolder(page, folder)
     await expect(page.getByText('1 client · 1 broker · 1 connection')).toBeVisible()
-    await expect(page.getByRole('row', { name: /^app 2 / })).toBeVisible()
+    await expect(page.getByRole('row', { name: /^Settings and activity app 2 / })).toBeVisible()
     await page.getByText('1 empty file').click()
     await expect(page.getByText('parts/.audit-0/c.pcap is empty.')).toBeVisible()
     await expect(page.getByText('parts/a.pcap: The capture is truncated')).toBeVisible()

@@ -19,21 +19,33 @@ type Clients = readonly ClientProfile[]
 
 const nameOf = ({ id }: Pick<ClientProfile, 'id'>): string => visibleText(id) || '(no client ID)'
 
+const keyOf = ({ id, software }: Pick<ClientProfile, 'id' | 'software'>): string => JSON.stringify([id, software])
+
+/** The names in a menu. Clients that share an id are told apart by their software. */
+function listNames(clients: Clients): string[] {
+  const counts = new Map<string, number>()
+  for (const { id } of clients) counts.set(id, (counts.get(id) ?? 0) + 1)
+  return clients.map((one) =>
+    counts.get(one.id) === 1 ? nameOf(one) : `${nameOf(one)} (${visibleText(one.software ?? '')})`,
+  )
+}
+
 /** `a` and `b` may be the clients of the same capture. */
 export function ClientComparison({ a, b }: { readonly a: Clients; readonly b: Clients }) {
   const [chosen, choose] = useState<{ a?: string; b?: string }>({})
-  const left = a.find(({ id }) => id === chosen.a) ?? a[0]
-  const right = b.find(({ id }) => id === chosen.b) ?? b.find(({ id }) => (a === b) !== (id === left?.id)) ?? b[0]
+  const left = a.find((one) => keyOf(one) === chosen.a) ?? a[0]
+  const counterpart = b.find((one) => (a === b ? one !== left : one.id === left?.id))
+  const right = b.find((one) => keyOf(one) === chosen.b) ?? counterpart ?? b[0]
   if (!left || !right) return <p className="clients">There are no readable requests, and so no clients to compare.</p>
-  const select = (side: 'a' | 'b', clients: Clients, { id }: ClientProfile): ReactElement => (
+  const select = (side: 'a' | 'b', clients: Clients, shown: ClientProfile): ReactElement => (
     <select
       aria-label={`Client ${side.toUpperCase()}`}
-      value={id}
-      onChange={({ target }) => choose({ a: left.id, b: right.id, [side]: target.value })}
+      value={keyOf(shown)}
+      onChange={({ target }) => choose({ a: keyOf(left), b: keyOf(right), [side]: target.value })}
     >
-      {clients.map((client) => (
-        <option key={client.id} translate="no" value={client.id}>
-          {nameOf(client)}
+      {listNames(clients).map((name, i) => (
+        <option key={keyOf(clients[i]!)} translate="no" value={keyOf(clients[i]!)}>
+          {name}
         </option>
       ))}
     </select>
@@ -95,7 +107,7 @@ export function UpgradeCheck({ clients }: { readonly clients: Clients }) {
         <table aria-label="Refused versions">
           <tbody>
             {refusals.map((client) => (
-              <tr key={client.id}>
+              <tr key={keyOf(client)}>
                 <th translate="no" scope="row">
                   {nameOf(client)} <small>{visibleText(client.software ?? '')}</small>
                 </th>

@@ -122,7 +122,7 @@ export class OverviewRun {
       omittedFindings: inspection.findings.omitted,
       tables,
       partitions: listPartitions(inspection.model, topics),
-      profiles: inspection.profiles.report(inspection.model.parties.software),
+      profiles: inspection.profiles.reportBySoftware(inspection.model.parties.software),
       groups: this.#histories(groups),
       timeline: scale && { scale, totals, intervals: traffic.timeline(), lanes: traffic.lanes() },
     }

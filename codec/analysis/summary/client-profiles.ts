@@ -61,7 +61,8 @@ class Tally {
 }
 
 export class ClientProfiles {
-  readonly #tallies = new Map<string, Tally>()
+  /** By client id, and by the software that a connection names. */
+  readonly #tallies = new Map<string, Map<Software | undefined, Tally>>()
   readonly #batches = new BatchCursor()
 
   addRequest(frame: SeenFrame): void {
@@ -87,25 +88,53 @@ export class ClientProfiles {
     errors.set(name, (errors.get(name) ?? 0) + 1)
   }
 
+  /** One profile for each client id, with the software that it named first. */
   report(software: ReadonlyMap<string, Software>): ClientProfile[] {
-    return [...this.#tallies].map(([id, { requests, settings, errors }]) => {
-      const own = software.get(id)
-      return {
-        id,
-        software: own ? `${own.name} ${own.version}` : null,
-        requests: [...requests]
-          .sort(([a], [b]) => a - b)
-          .map(([key, count]) => ({ apiKey: key >> 16, version: (key << 16) >> 16, count })),
-        settings: Object.fromEntries([...settings].map(([name, values]) => [name, [...values].sort()])),
-        errors: Object.fromEntries(errors),
+    return [...this.#tallies].map(([id, tallies]) =>
+      toProfile(id, labelSoftware(software.get(id)), [...tallies.values()]),
+    )
+  }
+
+  /** One profile for each row of the table of clients: programs that share an id are told apart by their software. */
+  reportBySoftware(software: ReadonlyMap<string, Software>): ClientProfile[] {
+    return [...this.#tallies].flatMap(([id, tallies]) => {
+      const byLabel = new Map<string | null, Tally[]>()
+      for (const [own, tally] of tallies) {
+        const label = labelSoftware(own ?? software.get(id))
+        byLabel.set(label, [...(byLabel.get(label) ?? []), tally])
       }
+      return [...byLabel].map(([label, alike]) => toProfile(id, label, alike))
     })
   }
 
-  #tallyOf({ connection }: Session, id = connection.clientId ?? ''): Tally {
-    let tally = this.#tallies.get(id)
-    if (!tally) this.#tallies.set(id, (tally = new Tally()))
+  #tallyOf({ connection, software }: Session, id = connection.clientId ?? ''): Tally {
+    let tallies = this.#tallies.get(id)
+    if (!tallies) this.#tallies.set(id, (tallies = new Map<Software | undefined, Tally>()))
+    let tally = tallies.get(software)
+    if (!tally) tallies.set(software, (tally = new Tally()))
     return tally
+  }
+}
+
+/** `librdkafka 2.0.2`; null for a client that names no software. */
+export const labelSoftware = (software: Software | undefined): string | null =>
+  software ? `${software.name} ${software.version}` : null
+
+function toProfile(id: string, software: string | null, tallies: readonly Tally[]): ClientProfile {
+  const sum = new Tally()
+  for (const { requests, settings, errors } of tallies) {
+    for (const [key, count] of requests) sum.requests.set(key, (sum.requests.get(key) ?? 0) + count)
+    for (const [name, values] of settings) for (const value of values) sum.addSetting(name, value)
+    for (const [name, count] of errors) sum.errors.set(name, (sum.errors.get(name) ?? 0) + count)
+  }
+  return {
+    id,
+    software,
+    requests: [...sum.requests]
+      .sort(([a], [b]) => a - b)
+      .map(([key, count]) => ({ apiKey: key >> 16, version: (key << 16) >> 16, count })),
+    settings: Object.fromEntries([...sum.settings].map(([name, values]) => [name, [...values].sort()])),
+    errors: Object.fromEntries(sum.errors),
   }
 }
 

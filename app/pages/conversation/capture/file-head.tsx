@@ -66,7 +66,8 @@ export function FileHead({ state, parts, source }: FileHeadProps) {
             (isReading
               ? `${formatCount(exchanges, 'exchange')} so far`
               : brokers > 0 &&
-                [formatCount(clients, 'client'), formatCount(brokers, 'broker'), formatCount(connections, 'connection')]
+                (clients > 0 ? [formatCount(clients, 'client')] : [])
+                  .concat(formatCount(brokers, 'broker'), formatCount(connections, 'connection'))
                   .concat(duration === undefined ? [] : formatDuration(duration))
                   .join(' · '))}
         </span>

@@ -1,16 +1,16 @@
 /** The first tab of a capture: its findings, timeline and tables, for the exchanges that match the filter. */
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
-import { labelTables, timeRangeOf } from '../../../../../codec/index.ts'
+import { type LabelledRow, labelSoftware, labelTables, timeRangeOf } from '../../../../../codec/index.ts'
 import { currentUrl } from '../../../../routing/browser-history.ts'
 import { ClientComparison, UpgradeCheck } from '../../../../features/compare/clients.tsx'
 import { useConversation, useConversationState } from '../../../../features/conversation/conversation-store.ts'
 import { findSample } from '../../../../features/conversation/samples.ts'
-import { COMPARE_HREF } from '../../../../routing/router.ts'
 import type { ShowSource } from '../../../../features/state/state-value.tsx'
 import type { OverviewData as OverviewData } from '../../../../workers/conversation/types.ts'
 import { EmptyListNote, type TabProps } from '../conversation-list.tsx'
 import { Phrase } from '../../../../ui/phrase.tsx'
 import { Tabs } from '../../../../ui/tabs.tsx'
+import { ClientDetails, ProfileNote } from './client-details.tsx'
 import { Findings } from './findings.tsx'
 import { PartitionTable } from './partition-table.tsx'
 import { GroupTable, TrafficTable } from './tables.tsx'
@@ -81,9 +81,21 @@ function useHeldHeight(hasRange: boolean) {
 }
 
 const CLIENT_TABS = [
-  { id: 'compare', title: 'Compare' },
-  { id: 'upgrade', title: 'Upgrade' },
+  { id: 'compare', title: 'Compare', minClients: 2 },
+  { id: 'upgrade', title: 'Upgrade', minClients: 1 },
 ]
+
+/** Undefined if nothing is known of the client but its figures. */
+function renderClient({ tables, profiles }: OverviewData, index: number): ReactNode {
+  const { id, software, version, activity } = tables.clients[index]!
+  const label = software === null ? null : labelSoftware({ name: software, version: version ?? '' })
+  const profile = profiles.find((one) => one.id === id && one.software === label)
+  const isOnly = profiles.length === 1
+  const hasTraits = profile !== undefined && (isOnly || Object.keys(profile.settings).length > 0)
+  return hasTraits || activity.length > 0 ? (
+    <ClientDetails lines={activity} profile={profile} isOnly={isOnly} />
+  ) : undefined
+}
 
 interface BreakdownProps extends Pick<TabProps, 'state'> {
   readonly overview: OverviewData
@@ -99,10 +111,11 @@ function Breakdown({ overview, state, onShow }: BreakdownProps) {
     { id: 'Group', title: 'Groups', count: overview.groups.length },
   ].filter(({ count }) => count > 0)
   const { profiles } = overview
-  const tabs = [...counted, ...(profiles.length > 0 ? CLIENT_TABS : [])]
+  const tabs = [...counted, ...CLIENT_TABS.filter(({ minClients }) => profiles.length >= minClients)]
   const tab = tabs.find(({ id }) => id === chosen) ?? tabs[0]
   if (!tab) return null
   const table = tables.find(({ title }) => title === tab.id)
+  const renderRow = (row: LabelledRow): ReactNode => renderClient(overview, table!.rows.indexOf(row))
   return (
     <section>
       <Tabs
@@ -114,7 +127,7 @@ function Breakdown({ overview, state, onShow }: BreakdownProps) {
         onChange={choose}
       />
       <div id="overview-table" className="overview-table" role="tabpanel" aria-label={tab.title}>
-        {table && <TrafficTable {...table} />}
+        {table && <TrafficTable {...table} renderDetails={table.title === 'Client' ? renderRow : undefined} />}
         {tab.id === 'Partition' && (
           <PartitionTable
             partitions={overview.partitions}
@@ -126,11 +139,7 @@ function Breakdown({ overview, state, onShow }: BreakdownProps) {
         {tab.id === 'compare' && (
           <>
             <ClientComparison a={profiles} b={profiles} />
-            <p className="overview-more">
-              <small>
-                This comparison covers the whole capture. <a href={COMPARE_HREF}>Compare the clients of two captures</a>
-              </small>
-            </p>
+            <ProfileNote hasLink />
           </>
         )}
         {tab.id === 'upgrade' && <UpgradeCheck clients={profiles} />}

@@ -58,12 +58,22 @@ function compareRows(a: LabelledRow, b: LabelledRow, { by, isAscending }: Order)
   return x === null || y === null ? Number(x === null) - Number(y === null) : sign * (x - y)
 }
 
-export function TrafficTable({ title, rows }: LabelledTable) {
+interface TrafficTableProps extends LabelledTable {
+  /** Returns what a row unfolds, or undefined if it has nothing. */
+  readonly renderDetails?: ((row: LabelledRow) => ReactNode) | undefined
+}
+
+const keyOf = ({ filter, detail }: LabelledRow): string => filter + detail
+
+export function TrafficTable({ title, rows, renderDetails }: TrafficTableProps) {
   const narrow = useNarrowing()
   const [order, setOrder] = useState<Order>({ by: 'requests', isAscending: false })
-  const [opened, open] = useState('')
-  const hasLines = rows.some(({ lines }) => lines?.length)
+  const [chosen, open] = useState<string>()
+  // A single row has nothing below it that its details would push away.
+  const opened = chosen ?? (rows.length === 1 ? keyOf(rows[0]!) : '')
   const [shown, more] = useFirstRows(rows.toSorted((a, b) => compareRows(a, b, order)))
+  const lines = shown.map((row) => ({ ...row, key: keyOf(row), details: renderDetails?.(row) }))
+  const hasDetails = lines.some(({ details }) => details !== undefined)
   const head = (by: Order['by'], text: string, about?: string) => (
     <th key={by} scope="col" aria-sort={order.by !== by ? undefined : order.isAscending ? 'ascending' : 'descending'}>
       <button
@@ -86,21 +96,21 @@ export function TrafficTable({ title, rows }: LabelledTable) {
           </tr>
         </thead>
         <tbody>
-          {shown.map(({ name, detail, filter, figures, lines = [] }) => (
-            <Fragment key={filter + detail}>
+          {lines.map(({ key, name, detail, filter, figures, details }) => (
+            <Fragment key={key}>
               {/* A click on the name's button bubbles up to this handler. */}
               <tr onClick={() => narrow(filter)}>
                 <th scope="row" title={visibleText(`${name} ${detail}`)}>
-                  {hasLines && (
+                  {hasDetails && (
                     <button
                       type="button"
                       className="traffic-twist"
-                      aria-label="Activity"
-                      aria-expanded={opened === filter + detail}
-                      disabled={lines.length === 0}
+                      aria-label="Settings and activity"
+                      aria-expanded={opened === key && details !== undefined}
+                      disabled={details === undefined}
                       onClick={(event) => {
                         event.stopPropagation()
-                        open(opened === filter + detail ? '' : filter + detail)
+                        open(opened === key ? '' : key)
                       }}
                     >
                       <Twist />
@@ -122,15 +132,9 @@ export function TrafficTable({ title, rows }: LabelledTable) {
                   </td>
                 ))}
               </tr>
-              {opened === filter + detail && (
+              {opened === key && details !== undefined && (
                 <tr className="traffic-lines">
-                  <td colSpan={FIGURE_COLUMNS.length + 1}>
-                    <ul>
-                      {lines.map((line) => (
-                        <li key={line}>{visibleText(line)}</li>
-                      ))}
-                    </ul>
-                  </td>
+                  <td colSpan={FIGURE_COLUMNS.length + 1}>{details}</td>
                 </tr>
               )}
             </Fragment>
