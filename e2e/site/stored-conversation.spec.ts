@@ -77,7 +77,7 @@ test('a file that is too large for a text is there again after a reload', async 
   })
   await page.getByRole('tab', { name: 'Exchanges 40' }).click()
   await page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option').first().click()
-  await expect(page.locator('.exchange-notes')).toContainText(/client "c{255}…"/)
+  await expect(page.locator('.exchange-details')).toContainText(/client "c{255}…"/)
   await page.getByRole('button', { name: 'Show the frames' }).click()
   await expectStored(page, [/^Pasted bytes, Metadata v1 request and 39 more/])
   await page.reload()

@@ -219,7 +219,8 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
           isSubject
         />
       </div>
-      {inspectorContainer && createPortal(<InspectorSlot shown={inspected} view={paneView} />, inspectorContainer)}
+      {inspectorContainer &&
+        createPortal(<InspectorSlot shown={inspected} view={paneView} purpose="decoding" />, inspectorContainer)}
       {view !== 'trees' && (
         <>
           <Splitter name="compare-grids" label="Height of both grids" orientation="horizontal" />

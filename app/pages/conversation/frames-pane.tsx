@@ -115,7 +115,7 @@ export function FramesPane({
   ]
   const request = shown[0]!.document
   const canSend = first.name === 'Request' && first.foreign === undefined
-  const inspector = <InspectorSlot shown={inspected} view={view} />
+  const inspector = <InspectorSlot shown={inspected} view={view} purpose={isListed ? 'listing' : 'decoding'} />
   return (
     <>
       <FramePane

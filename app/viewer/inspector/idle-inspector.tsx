@@ -1,6 +1,7 @@
 /** The inspector while nothing is selected. */
 import { useMemo } from 'react'
 import { flushSync } from 'react-dom'
+import type { Layout } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
 import { Phrase } from '../../ui/phrase.tsx'
@@ -8,44 +9,64 @@ import { editSelectedField } from '../editors/type-to-edit.ts'
 import { Column, TextColumn } from './column.tsx'
 import { describeEncoding, suggestEdit } from './frame-summary.ts'
 
+/** What a page is for. Only an editor suggests an edit, and a list of frames leaves out their encoding too. */
+export type PagePurpose = 'editing' | 'decoding' | 'listing'
+
 interface IdleInspectorProps {
   readonly bytes: ShownBytes
   /** Whether there is a selection that these bytes do not have. */
   readonly isMissing: boolean
+  readonly purpose: PagePurpose
 }
 
-export function IdleInspector({ bytes: { document, meant }, isMissing }: IdleInspectorProps) {
+export function IdleInspector({ bytes: { document, meant }, isMissing, purpose }: IdleInspectorProps) {
   const layout = useDocument(document, (state) => meant ?? state.layout)
-  const [encoding, suggestion] = useMemo(() => [describeEncoding(layout), suggestEdit(layout)] as const, [layout])
-  const select = (row: number): void => {
-    flushSync(() => selectionStore.getState().select(document.id, layout.path(row), 'inspector', true))
-    editSelectedField()
-  }
+  const encoding = purpose === 'listing' ? undefined : describeEncoding(layout)
+  const isEditor = purpose === 'editing'
   return (
     <div className="inspector-brief inspector-idle">
       {encoding !== undefined && (
         <TextColumn title={layout.subject.schema ? 'Encoding of this version' : 'Encoding'} text={encoding} />
       )}
-      <Column title="Try it">
+      <Column title={meant ? 'Next step' : isEditor ? 'Try it' : 'Inspector'}>
         <p>
           <Phrase>{isMissing && 'The selected field is not in these bytes. '}</Phrase>
           {meant ? (
             <Phrase>Apply the fix, then copy the corrected bytes.</Phrase>
-          ) : suggestion ? (
-            <>
-              <Phrase>{suggestion.before} </Phrase>
-              <button translate="no" type="button" onClick={() => select(suggestion.row)}>
-                {layout.name(suggestion.row)}
-              </button>
-              <Phrase>
-                {suggestion.after} {!isMissing && 'Edit any boxed value, or type over the bytes.'}
-              </Phrase>
-            </>
+          ) : isEditor ? (
+            <Invitation documentId={document.id} layout={layout} isShort={isMissing} />
           ) : (
-            <Phrase>Select any byte or field to see how it is encoded. You can type over the bytes.</Phrase>
+            <Phrase>Select a byte or a field to see its description.</Phrase>
           )}
         </p>
       </Column>
     </div>
+  )
+}
+
+interface InvitationProps {
+  readonly documentId: string
+  readonly layout: Layout
+  readonly isShort: boolean
+}
+
+function Invitation({ documentId, layout, isShort }: InvitationProps) {
+  const suggestion = useMemo(() => suggestEdit(layout), [layout])
+  if (!suggestion)
+    return <Phrase>Select any byte or field to see how it is encoded. You can type over the bytes.</Phrase>
+  const select = (): void => {
+    flushSync(() => selectionStore.getState().select(documentId, layout.path(suggestion.row), 'inspector', true))
+    editSelectedField()
+  }
+  return (
+    <>
+      <Phrase>{suggestion.before} </Phrase>
+      <button translate="no" type="button" onClick={select}>
+        {layout.name(suggestion.row)}
+      </button>
+      <Phrase>
+        {suggestion.after} {!isShort && 'Edit any boxed value, or type over the bytes.'}
+      </Phrase>
+    </>
   )
 }

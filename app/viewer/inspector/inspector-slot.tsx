@@ -11,6 +11,7 @@ import { usePrinting } from '../../ui/use-printing.ts'
 import { takesNewLines } from '../editors/use-draft.ts'
 import { KeyHint } from '../grid/grid-status.tsx'
 import { FramesLegend } from '../legend.tsx'
+import type { PagePurpose } from './idle-inspector.tsx'
 import { Inspector } from './inspector.tsx'
 import './inspector-slot.css'
 
@@ -42,9 +43,10 @@ interface InspectorSlotProps {
   readonly shown: readonly ShownBytes[]
   /** Says whether both frames are in view, and in which mode, for the legend. */
   readonly view: { readonly store: StoreApi<{ readonly isBoth: boolean; readonly mode: string }> }
+  readonly purpose?: PagePurpose
 }
 
-export function InspectorSlot({ shown, view }: InspectorSlotProps) {
+export function InspectorSlot({ shown, view, purpose = 'editing' }: InspectorSlotProps) {
   // Paper has both frames.
   const showsBoth = [useStore(view.store, ({ isBoth }) => isBoth), usePrinting()].includes(true)
   const hasMarks = useStore(view.store, ({ mode }) => mode !== 'schema')
@@ -66,7 +68,7 @@ export function InspectorSlot({ shown, view }: InspectorSlotProps) {
       {height !== undefined && !isPhone && (
         <Splitter name="inspector" label="Inspector height" orientation="horizontal" resizes="parentElement" />
       )}
-      <Inspector shown={shown} isExpanded={isExpanded} />
+      <Inspector shown={shown} isExpanded={isExpanded} purpose={purpose} />
       {isSheet ? (
         <button
           key="close"

@@ -11,7 +11,7 @@ import { BriefInspector, type InspectorContent } from './brief-inspector.tsx'
 import { FaultColumns, SideEffectsColumn } from './column.tsx'
 import { Crumbs, type InspectedNode, NodeExtent } from './crumbs.tsx'
 import { GoTo, useGoToKeys } from './go-to.tsx'
-import { IdleInspector } from './idle-inspector.tsx'
+import { IdleInspector, type PagePurpose } from './idle-inspector.tsx'
 import { NodeBytes } from './node-bytes.tsx'
 import { useView } from '../../ui/view-store.ts'
 import { rowCopies } from '../copy/copy-row.ts'
@@ -37,6 +37,7 @@ interface InspectorProps {
   /** The documents on the page, the current one first. */
   readonly shown: readonly ShownBytes[]
   readonly isExpanded: boolean
+  readonly purpose: PagePurpose
 }
 
 /** The row of a selection or hover, if one of the shown documents has it. */
@@ -80,7 +81,7 @@ function useFreshEdit({ document }: ShownBytes, selection: NodeRef | null) {
  * Previews the field under the pointer; the buttons and their keys stay with the selection. A fault is shown until
  * another field is selected.
  */
-export function Inspector({ shown, isExpanded }: InspectorProps) {
+export function Inspector({ shown, isExpanded, purpose }: InspectorProps) {
   const selection = useSelection((state) => state.selected)
   const selected = useNode(shown, selection)
   useGoToKeys(selected)
@@ -100,7 +101,7 @@ export function Inspector({ shown, isExpanded }: InspectorProps) {
     hovered !== undefined &&
     ![own, selected].some((node) => node?.layout === hovered.layout && node.row === hovered.row)
   const node = isPreview ? hovered : own
-  if (!node) return <IdleInspector bytes={bytes} isMissing={selection !== null} />
+  if (!node) return <IdleInspector bytes={bytes} isMissing={selection !== null} purpose={purpose} />
   const content: InspectorContent = isPreview
     ? { ...node, isPreview, note: noteOnFix(node), fault: undefined, effects: [] }
     : { ...node, isPreview, note: selection?.note ?? noteOnFix(node), fault, effects }

@@ -26,6 +26,7 @@ import { revealRecord } from '../../../viewer/values/reveal-record.ts'
 import type { ReadExchange } from '../../../workers/conversation/types.ts'
 import { useDocumentOf } from '../frame-documents.ts'
 import { FramesPane } from '../frames-pane.tsx'
+import './exchange-pane.css'
 
 const SPLIT = { name: 'exchange-sides', label: 'Width of the request' }
 
@@ -165,28 +166,36 @@ function ExchangeHead({ exchange, storesEdits, shown, current, onBack, heading }
   const listed = (current === 0 ? (request ?? response) : response)!.bytes
   const isEdited = useDocument(document, ({ bytes }) => bytes !== listed && !sameBytes(bytes, listed))
   const noun = heading?.noun ?? 'exchange'
+  const details = visibleText(row.details.join(' · '))
   return (
     <header className="exchange-head">
       <IconButton className="exchange-back" icon="left" label="Back to the list" onClick={onBack} />
       <h2 translate="no" tabIndex={-1}>
         {heading?.title ?? row.name}
       </h2>
-      {heading ? (
-        <p>{heading.about}</p>
-      ) : (
-        <p translate="no">
-          {[server === '' ? client : `${client} to ${server}`, id !== undefined && `correlation id ${String(id)}`]
-            .filter(Boolean)
-            .join(', ')}
-          {row.latency !== undefined && (
-            <>
-              , latency <b>{formatDuration(row.latency)}</b>
-            </>
-          )}
-          {OUTCOME_LABELS[row.outcome] !== '' && <b>, {OUTCOME_LABELS[row.outcome]}</b>}
-          {sentAt !== '' && <time dateTime={sentAt}>, {sentAt.replace('T', ' ').replace('Z', ' UTC')}</time>}
-        </p>
-      )}
+      <div className="exchange-about">
+        {details !== '' && (
+          <p className="exchange-details" translate="no" title={details}>
+            {details}
+          </p>
+        )}
+        {heading ? (
+          <p>{heading.about}</p>
+        ) : (
+          <p translate="no">
+            {[server === '' ? client : `${client} to ${server}`, id !== undefined && `correlation id ${String(id)}`]
+              .filter(Boolean)
+              .join(', ')}
+            {row.latency !== undefined && (
+              <>
+                , latency <b>{formatDuration(row.latency)}</b>
+              </>
+            )}
+            {OUTCOME_LABELS[row.outcome] !== '' && <b>, {OUTCOME_LABELS[row.outcome]}</b>}
+            {sentAt !== '' && <time dateTime={sentAt}>, {sentAt.replace('T', ' ').replace('Z', ' UTC')}</time>}
+          </p>
+        )}
+      </div>
       <span className="exchange-steps">
         <IconButton icon="up" label={`Previous ${noun} (K)`} onClick={() => conversation.step(-1)} />
         <IconButton icon="down" label={`Next ${noun} (J)`} onClick={() => conversation.step(1)} />
@@ -204,7 +213,7 @@ function ExchangeHead({ exchange, storesEdits, shown, current, onBack, heading }
 
 /** The errors of an exchange, and what the frames around it show. */
 function ExchangeNotes({ row, edit }: Pick<ReadExchange, 'row'> & { readonly edit: string | false }) {
-  if (row.errors.length + row.notes.length + row.details.length === 0 && !edit) return null
+  if (row.errors.length + row.notes.length === 0 && !edit) return null
   return (
     <ul className="exchange-notes">
       {row.errors.map(({ code, name }) => (
@@ -215,11 +224,6 @@ function ExchangeNotes({ row, edit }: Pick<ReadExchange, 'row'> & { readonly edi
       {row.notes.map((text) => (
         <li key={text}>{visibleText(text)}</li>
       ))}
-      {row.details.length > 0 && (
-        <li className="is-details" translate="no">
-          {visibleText(row.details.join(' · '))}
-        </li>
-      )}
       {edit && <li>{edit}</li>}
     </ul>
   )
