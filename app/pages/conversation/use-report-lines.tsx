@@ -22,7 +22,7 @@ const ReportLine = lazyPart(async () => (await import('./paste/report-line.tsx')
 /** Undefined for a malformed frame, whose values can be misread. */
 function useReport({ shown, verdict, isStale }: JudgedFrame): FrameReport | undefined {
   const layout = useDocument(shown.document, (state) => state.layout)
-  const isLogin = useDocument(shown.document, ({ spec }) => spec.format?.startsWith('reading:sasl') === true)
+  const isLogin = useDocument(shown.document, ({ spec }) => spec.format.startsWith('reading:sasl'))
   const isJudgedSound = verdict.level !== 'error' && isStale !== true
   return useMemo(() => {
     const { side, kind } = layout.subject
