@@ -2,6 +2,7 @@
 import { currentUrl } from '../../routing/browser-history.ts'
 import { isServedByCli } from '../../routing/cli-assets.ts'
 import { asPage, lazyPart } from '../../ui/lazy-part.tsx'
+import { ShareFrames } from './lazy-share.ts'
 
 export const CapturePage = lazyPart(
   async () => (await import('./capture/capture-page.tsx')).CapturePage,
@@ -18,12 +19,6 @@ export const PastedConversation = lazyPart(
 export const PastedRecords = lazyPart(
   async () => (await import('./paste/pasted-records.tsx')).PastedRecords,
   'The records',
-)
-
-export const ShareFrames = lazyPart(
-  async () => (await import('../../features/share/share-frames.tsx')).ShareFrames,
-  'The link',
-  'message',
 )
 
 export const DECODER_PARTS = [CapturePage, PastedConversation, PastedRecords, ShareFrames]
