@@ -106,9 +106,9 @@ const isItem = (item: MenuItem | false | undefined): item is MenuItem => Boolean
 
 const groupOf = (...items: (MenuItem | false | undefined)[]): MenuGroup => ({ items: items.filter(isItem) })
 
-/** Whether both trees are too narrow for descriptions. The style sheet decides this. */
+/** Whether the trees have no descriptions, as in a narrow Both or beside a list. The style sheet decides this. */
 function hidesDescriptions(): boolean {
-  const headings = [...document.querySelectorAll('[data-both] .tree-head .row-description')]
+  const headings = [...document.querySelectorAll('.tree-head .row-description')]
   return headings.length > 0 && headings.every((heading) => getComputedStyle(heading).display === 'none')
 }
 
