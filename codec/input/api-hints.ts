@@ -29,9 +29,12 @@ export function withApiHints(source: SourceText, input: ParsedInput): ParsedInpu
       ...findApiNames(source.text.slice(from, start)).reverse(),
       ...findApiNames(source.text.slice(end, to)),
     ]
-    const apiHints = names
-      .slice(0, MAX_HINTS)
-      .map(({ api, side, version }): ApiHint => ({ apiKey: api.apiKey, side, version }))
+    const apiHints = names.slice(0, MAX_HINTS).map(({ api, side, version, isBody }): ApiHint => ({
+      apiKey: api.apiKey,
+      side,
+      version,
+      ...(isBody && { isBody }),
+    }))
     return apiHints.length === 0 ? chunk : { ...chunk, apiHints }
   })
   return { ...input, chunks }

@@ -216,6 +216,8 @@ export interface ApiHint {
   readonly apiKey: number
   readonly side?: Side | undefined
   readonly version?: number | undefined
+  /** Whether the name ends in "body" after its version. */
+  readonly isBody?: boolean | undefined
 }
 
 /** A dumped packet with its headers. */

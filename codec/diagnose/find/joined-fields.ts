@@ -7,6 +7,7 @@ import { concat, sameBytes, spliced } from '../../bytes/byte-arrays.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { bareSpec, type FrameSpec, hasHeader, isFrame } from '../../frame/frame-spec.ts'
 import { decodePlain } from '../../frame/decode.ts'
+import { readAsNamed } from '../identify/hinted-readings.ts'
 import { withApiHints } from '../../input/api-hints.ts'
 import { type FieldBlock, findFieldBlocks, joinFields, replaceBlock } from '../../input/by-field/field-blocks.ts'
 import { bytesOf, type FieldLine } from '../../input/by-field/field-line.ts'
@@ -109,6 +110,8 @@ class Joiner {
     const lines = block.paragraphs.flat()
     const isUsualPaste = rivals.length === 0 || rivals.some(({ bytes }) => resemblesFrame(bytes))
     if (lines.length < MIN_FIELDS && isUsualPaste) return true
+    const fitsItsName = (chunk: InputChunk): boolean => readAsNamed(chunk.bytes, chunk.apiHints?.[0], {}) !== undefined
+    if (rivals.length > 1 && rivals.every(fitsItsName)) return true
     const isKnown = itemsOf(input).some((item) => {
       const extent = extentOf(item)
       if (!overlap(extent, block)) return false

@@ -1,7 +1,19 @@
 /** A name with API, side and version also names a message that has one mistake. */
 import { expect, it } from 'vitest'
 import { spliced } from '../../bytes/byte-arrays.ts'
-import { diagnoseFound, findFrames, type FoundFrame, hexEncode } from '../../index.ts'
+import {
+  decodeFrame,
+  diagnoseFound,
+  exampleFrame,
+  findFrames,
+  type FoundFrame,
+  hexEncode,
+  listApis,
+  SIDES,
+  smallestFrame,
+  sourceLiteral,
+} from '../../index.ts'
+import { someApis } from '../../testdata/runs.ts'
 
 async function find(name: string, hex: string): Promise<FoundFrame> {
   const { frames } = await findFrames(`var ${name} = []byte{${hex.replace(/../g, '0x$&, ')}}`)
@@ -43,3 +55,29 @@ it.each([
 ])('ignores a name with %s', async (_, name, hex) => {
   expect((await find(name, hex)).isHinted).toBeUndefined()
 })
+
+it.each(someApis(listApis()))(
+  'reads the frames and bodies of $name by the names that Copy gives them',
+  { tags: 'slow' },
+  async (api) => {
+    const { apiKey, name, versions } = api
+    for (const [version, makeFrame, language] of [
+      [versions.lo, exampleFrame, 'go'],
+      [versions.hi, smallestFrame, 'python'],
+    ] as const)
+      for (const format of ['size+header+body', 'body'] as const) {
+        const copies = SIDES.flatMap((side) => {
+          const layout = decodeFrame(makeFrame(api, side, version), { side, apiKey, version })
+          const bytes = layout.bytes.subarray(format === 'body' ? layout.start(layout.row('body')) : 0)
+          const code = sourceLiteral(bytes, language, `${name} ${side} v${version} ${format === 'body' ? 'body' : ''}`)
+          return bytes.length === 0 ? [] : { code, spec: { format, side, apiKey, version } }
+        })
+        for (const pasted of [copies, copies.slice(1)].filter(({ length }) => length > 0)) {
+          const text = pasted.map(({ code }) => code).join('\n\n')
+          const specs = []
+          for await (const { spec } of (await findFrames(text)).frames) specs.push(spec)
+          expect(specs, text).toMatchObject(pasted.map(({ spec }) => spec))
+        }
+      }
+  },
+)

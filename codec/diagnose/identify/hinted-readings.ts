@@ -2,6 +2,7 @@
  * Lets an API's name in the text decide among the ways in which bytes decode cleanly. With a side and a version, it also
  * names bytes that have one mistake. It makes nothing certain.
  */
+import { decodePlain } from '../../frame/decode.ts'
 import { type FrameSpec, hasHeader, hasSize, headerStart, sameSpec } from '../../frame/frame-spec.ts'
 import type { ApiHint } from '../../input/parsed-input.ts'
 import { getApi } from '../../catalog/apis.ts'
@@ -12,6 +13,7 @@ import { Meter } from '../meter.ts'
 import { netScore, searchRepairs } from '../repair/search.ts'
 import { byRank, priorOf, rankOf } from '../score/candidate-scores.ts'
 import { scoreRepaired } from '../score/repaired-specs.ts'
+import { decodesCleanly } from '../severe-problems.ts'
 import { CLEAN_BONUS, CLEAR_LEAD, MAX_COMMON_COST } from '../weights.ts'
 import { type Candidate, candidatesFor } from './candidates.ts'
 import { allowed, type Chosen, matchSize, requestAt } from './possible-specs.ts'
@@ -22,6 +24,19 @@ import { MAX_FRAGMENT_BYTES, type Recognised } from './recognise.ts'
  * clean one, the name pays for a common mistake and no more: names go stale when tests are copied.
  */
 const NAME_BONUS = CLEAN_BONUS + MAX_COMMON_COST
+
+/**
+ * The reading that a whole name states, such as Copy gives to code, if the bytes decode so. Odd values and removed versions
+ * do not count against it.
+ */
+export function readAsNamed(bytes: Uint8Array, hint: ApiHint | undefined, chosen: Chosen): Candidate | undefined {
+  if (hint?.side === undefined || hint.version === undefined || chosen.apiKey !== undefined) return undefined
+  const { apiKey, side, version, isBody } = hint
+  const { lo, hi } = getApi(apiKey)!.versions
+  const spec: FrameSpec = { format: isBody ? 'body' : 'size+header+body', side, apiKey, version }
+  const isPossible = version >= lo && version <= hi && allowed(spec, chosen) && !hasOtherHeader(bytes, spec)
+  return isPossible && decodesCleanly(decodePlain(bytes, spec)) ? { spec, clean: true, score: CLEAN_BONUS } : undefined
+}
 
 /** `value` is the reading of the bytes as a key or value. The nearest name comes first in `hints`. */
 export function readAsHinted(
@@ -46,6 +61,12 @@ export function readAsHinted(
   return isStale ? sound : { ...named, score }
 }
 
+function hasOtherHeader(bytes: Uint8Array, spec: FrameSpec): boolean {
+  if (spec.side !== 'request' || !hasHeader(spec)) return false
+  const header = requestAt(bytes, headerStart(spec))
+  return !header || header.apiKey !== spec.apiKey || header.version !== spec.version
+}
+
 const hasSoundFields = ({ clean, nearly }: Candidate): boolean => clean || nearly === true
 
 /** Enough for a rare mistake and an odd value. Any bytes of about the right length fit a body of numbers with less. */
@@ -66,13 +87,10 @@ function readAsBroken(bytes: Uint8Array, { apiKey, side, version }: ApiHint, cho
     maxCost: Infinity,
     maxPenalty: Infinity,
   } as const
-  const hasOtherHeader = (spec: FrameSpec): boolean => {
-    const header = requestAt(bytes, headerStart(spec))
-    return side === 'request' && hasHeader(spec) && (header?.apiKey !== apiKey || header.version !== version)
-  }
   return LAYOUTS.map((format): FrameSpec => ({ format, side, apiKey, version }))
     .filter(
-      (spec) => allowed(spec, chosen) && !hasOtherHeader(spec) && !(hasSize(spec) && context.sizeMatch === 'none'),
+      (spec) =>
+        allowed(spec, chosen) && !hasOtherHeader(bytes, spec) && !(hasSize(spec) && context.sizeMatch === 'none'),
     )
     .map((spec): Candidate => {
       const repairs = searchRepairs(bytes, spec, limits).walks.slice(0, 1).map(netScore)
@@ -103,10 +121,20 @@ export function isClearlyOther({ sure, foreign, candidates: [best] }: Recognised
   return best.named === true || (best.clean && rankOf(best) - rankOf(suggested) > CLEAR_LEAD)
 }
 
-/** Undefined if the name changes nothing. */
-export function preferHinted(alone: Recognised, hinted: Candidate): Recognised | undefined {
-  const isSettled = alone.sure && alone.spec.apiKey === hinted.spec.apiKey
-  if (isSettled || sameSpec(alone.spec, hinted.spec) || isClearlyOther(alone, hinted)) return undefined
+/** Undefined if the name changes nothing. `named` is from `readAsNamed`, and `loose` from `readAsHinted`. */
+export function preferHinted(
+  alone: Recognised,
+  named: Candidate | undefined,
+  loose: Candidate | undefined,
+): Recognised | undefined {
+  const hinted = named ?? loose
+  if (!hinted || sameSpec(alone.spec, hinted.spec)) return undefined
+  const isSameApi = alone.spec.apiKey === hinted.spec.apiKey
+  // A body has no size or header that could prove another reading.
+  const isDisproved = named
+    ? alone.sure && !isSameApi && hasSize(named.spec)
+    : (alone.sure && isSameApi) || isClearlyOther(alone, hinted)
+  if (isDisproved) return undefined
   const others = alone.candidates.filter(({ spec }) => !sameSpec(spec, hinted.spec))
   return { spec: hinted.spec, sure: false, candidates: [hinted, ...others] }
 }

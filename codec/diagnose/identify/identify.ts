@@ -150,8 +150,9 @@ class Identifier {
     this.#dropEarlierAttempts(position)
     const unsized = side === 'request' ? undefined : this.#findUnsized(position, meter)
     const reading =
-      this.#readByHeader(part, side, meter, unsized !== undefined) ??
-      this.#readAsToken(part) ??
+      (isNamedBody(part)
+        ? undefined
+        : (this.#readByHeader(part, side, meter, unsized !== undefined) ?? this.#readAsToken(part))) ??
       this.#readByContent(position, side, meter, unsized)
     this.#trackLogin(part, reading)
     const correlationId = reading.foreign ? undefined : correlationOf(part, reading.spec)
@@ -251,12 +252,12 @@ class Identifier {
     const chosen = side === undefined ? this.chosen : { ...this.chosen, side }
     const alone = this.#recogniser.recognise(part, chosen, meter)
     const expected = unsized ?? (side === 'request' ? undefined : this.#expectFaulty(position))
-    if (expected) {
+    if (expected && !namesOtherMessage(part, expected)) {
       const { request: follows, format } = expected
       const response = asResponseTo({ ...follows.spec, id: follows.id, format }, part.bytes, chosen, alone, meter)
       if (response) return { ...response, follows }
     }
-    const hinted = part.hinted && preferHinted(alone, part.hinted)
+    const hinted = preferHinted(alone, part.named, part.hinted)
     return hinted ? { ...hinted, isHinted: true } : alone
   }
 
@@ -292,6 +293,11 @@ class Identifier {
 
 /** Bytes that no text places on a connection were put together by hand. */
 const isBare = ({ connection, direction }: ChunkPart): boolean => connection === undefined && direction === undefined
+
+const isNamedBody = ({ named }: ChunkPart): boolean => named?.spec.format === 'body'
+
+const namesOtherMessage = ({ named }: ChunkPart, { request }: Expectation): boolean =>
+  named !== undefined && (named.spec.side === 'request' || named.spec.apiKey !== request.spec.apiKey)
 
 function toFrame(part: ChunkPart, reading: Reading, correlationId?: number, partner?: number): IdentifiedFrame {
   const { chunk, start, end, newline } = part

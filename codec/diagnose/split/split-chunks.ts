@@ -8,7 +8,7 @@ import { areFrames } from '../../input/whole-frames.ts'
 import { NO_SCHEMAS } from '../../nested/values/types.ts'
 import { rankOf } from '../score/candidate-scores.ts'
 import { type Candidate, candidatesFor } from '../identify/candidates.ts'
-import { readAsHinted } from '../identify/hinted-readings.ts'
+import { readAsHinted, readAsNamed } from '../identify/hinted-readings.ts'
 import { oddSizeOf } from '../hypotheses/size.ts'
 import { Meter } from '../meter.ts'
 import { type Chosen, matchSize, requestAt } from '../identify/possible-specs.ts'
@@ -56,6 +56,8 @@ export interface ChunkPart extends SplitPiece {
   readonly responseStarts?: readonly Candidate[]
   /** Its reading as an API that the text names. */
   readonly hinted?: Candidate | undefined
+  /** The same, if the name has a side and a version, and the bytes fit it exactly. */
+  readonly named?: Candidate | undefined
 }
 
 /** For all truncated chunks of an input: enough for about ten. */
@@ -73,10 +75,11 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
     // What was sent over a connection is no key or value, and neither is a request with a client id.
     const mayBeValue = isOpen && !whole && direction === undefined && !connection && !startsRequest(bytes)
     const value = mayBeValue ? readAsValue(bytes, schemas) : undefined
-    const hinted = startsRequest(bytes) ? undefined : readAsHinted(bytes, apiHints, chosen, value)
+    const named = readAsNamed(bytes, apiHints[0], chosen)
+    const hinted = named || startsRequest(bytes) ? undefined : readAsHinted(bytes, apiHints, chosen, value)
     const asked = previous && !connection ? askedBy(previous) : undefined
     const isUnsizedResponse = asked !== undefined && findUnsizedLayout(bytes, asked) !== undefined
-    const isOneMessage = isUnsizedResponse || (hinted !== undefined && !areFrames(bytes))
+    const isOneMessage = isUnsizedResponse || named !== undefined || (hinted !== undefined && !areFrames(bytes))
     const values = mayBeValue && !isOneMessage ? splitValues(bytes, schemas) : []
     // One complete value can hold such bytes too.
     if (values.length > 1 && value!.score <= PROVEN_VALUE)
@@ -107,6 +110,7 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
       alone,
       value: alone && !piece.newline ? value : undefined,
       hinted: alone && !piece.newline ? hinted : undefined,
+      named,
       bytes: bytes.subarray(piece.start, piece.end),
     }))
   }
@@ -114,7 +118,7 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
     const { bytes, lineStarts } = chunk
     const hasFrames = format === 'size+header+body' && lineStarts && !startsValidRecords(bytes)
     const cuts = hasFrames ? findOwnLines(plainBytes(bytes), lineStarts.indexes) : []
-    if (cuts.length === 0) return split(chunk, index)
+    if (cuts.length === 0 || readAsNamed(plainBytes(bytes), chunk.apiHints?.[0], chosen)) return split(chunk, index)
     return [0, ...cuts].flatMap((from, i) =>
       split(sliceChunk(chunk, from, cuts[i]), index).map((part) => ({
         ...part,

@@ -9,6 +9,7 @@ export interface ApiMention extends Range {
   readonly api: ApiInfo
   readonly side?: Side
   readonly version?: number
+  readonly isBody?: true
 }
 
 /** A word of prose, or a part of an identifier in any style: `deleteGroups`, `DELETE_GROUPS`, `APIVersionsV3`. */
@@ -71,6 +72,7 @@ export function findApiNames(text: string): ApiMention[] {
       start: words[at]!.start,
       end: words[last]!.end,
       ...(version !== undefined && { version }),
+      ...(version !== undefined && namesBody(text, following) && { isBody: true }),
     })
     at = last
   }
@@ -98,6 +100,10 @@ function findSideAfterVersion(text: string, [, number, word]: readonly Word[]): 
   const side = SIDE_WORDS.get(word.text)
   return side === 'request' && text[number.end] === ' ' ? undefined : side
 }
+
+/** As in `fetchResponseV12Body`. */
+const namesBody = (text: string, [, number, word]: readonly Word[]): boolean =>
+  word?.text === 'body' && areJoined(text, number!, word)
 
 const MAX_SEARCHED_LENGTH = 1 << 16
 const MAX_MENTIONS = 4
