@@ -103,18 +103,27 @@ function partOf(layout: Layout, row: number, showSecrets: boolean): FramePart {
   const shape = layout.shape(row)
   const [start, end] = [layout.start(row), layout.end(row)]
   const from = contentStart(shape, layout.bytes, start)
+  const isEmpty = isLengthOfEmpty(layout, row)
   return {
     row,
     path: layout.path(row),
-    name: nameOf(layout, row),
+    name: nameOf(layout, isEmpty ? row + 1 : row),
     region: shape.region,
     start,
     // A length that means null has no content.
     content: MEASURES.has(shape.role) || from < 0 ? end : from,
     end,
-    value: valueOf(layout, row, showSecrets),
+    value: isEmpty ? 'empty' : valueOf(layout, row, showSecrets),
     ...(shape.role === 'undecoded' && { isUnread: true }),
   }
+}
+
+/** An empty key or value has no bytes. Its length stands for it, as that of a null does. */
+function isLengthOfEmpty(layout: Layout, row: number): boolean {
+  const { role, name } = layout.shape(row)
+  const next = row + 1
+  const isLength = role === 'prefix' && next < layout.rowCount && name === `${layout.shape(next).name}Length`
+  return isLength && layout.value(row) === 0
 }
 
 const COUNTS = new Set<string>(['count', 'compactCount'])
