@@ -76,9 +76,11 @@ export function Legend(props: LegendProps) {
   const { hasMarks = false, isChanged = false, regions, shares = [], subjects, children } = props
   const isDecoded = subjects?.length !== 0
   const nameOf = (region: Region): string => (subjects ? nameRegion(region, subjects) : REGION_NAMES[region])
+  // The tree gives the sizes of header and body. They include their tagged fields and records, which have other colours.
+  const isPartInTree = (region: Region): boolean => region === 'header' || nameOf(region).endsWith('body')
   const sizeOf = (region: Region | null): ReactNode => {
     const share = shares.find((one) => one.region === region)
-    return share && <b>{formatSize(share.size)}</b>
+    return share && !(region && isPartInTree(region)) && <b>{formatSize(share.size)}</b>
   }
   return (
     <div className="legend">

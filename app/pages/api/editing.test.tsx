@@ -76,11 +76,22 @@ it('the example "Error" shows a failed response at its code, as one step of undo
   await waitFor(() => expect(valuesMenu().getAttribute('aria-label')).toBe('Values: example'))
 })
 
-it('the legend names the regions of the frames in view, with their bytes', async () => {
+it.each([
+  ['Kafka’s defaults', 'defaults'],
+  ['Nulls', 'nulls'],
+])('the menu is named after %s until a value is edited', async (choice, name) => {
+  const user = await renderApp('api/Metadata/?values=example')
+  await choose(user, valuesMenu(), choice)
+  await waitFor(() => expect(valuesMenu().getAttribute('aria-label')).toBe(`Values: ${name}`))
+  await user.click(screen.getByRole('button', { name: 'Undo' }))
+  await waitFor(() => expect(valuesMenu().getAttribute('aria-label')).toBe('Values: example'))
+})
+
+it('the legend names the regions of the frames in view, and leaves the sizes of header and body to the tree', async () => {
   const user = await renderApp('api/Heartbeat/?v=1&values=example')
-  expect(legend().slice(0, -2)).toEqual(['frame size 4 B', 'header 16 B', 'request body 55 B'])
+  expect(legend().slice(0, -2)).toEqual(['frame size 4 B', 'header ', 'request body '])
   await user.click(screen.getByRole('tab', { name: 'Both' }))
-  expect(legend().slice(0, -2)).toEqual(['frame size 8 B', 'header 20 B', 'request body 55 B', 'response body 6 B'])
+  expect(legend().slice(0, -2)).toEqual(['frame size 8 B', 'header ', 'request body ', 'response body '])
 })
 
 it('a first visit shows the menus of elements, and tells that bytes can be typed over', async () => {

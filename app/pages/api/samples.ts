@@ -3,8 +3,10 @@ import {
   type ApiInfo,
   decodeFrame,
   encodeFrame,
+  encodeMessage,
   getMessage,
   type Layout,
+  sameBytes,
   type SampleKind,
   sampleValue,
   type Side,
@@ -33,6 +35,7 @@ function getOrCreate<T>(known: Map<string, T>, key: string, create: () => T): T 
 
 export class Samples {
   readonly #fillings = new Map<string, DocumentSource>()
+  readonly #bodies = new Map<string, Uint8Array>()
   readonly #lists = new Map<string, Uint8Array[]>()
 
   constructor(readonly api: ApiInfo) {}
@@ -50,6 +53,15 @@ export class Samples {
     if (kind === 'smallest' || kind === 'example') return this.filling(kind, side, version).bytes
     const body = sampleValue(getMessage(this.api[side]), version, kind)
     return encodeFrame({ side, apiKey: this.api.apiKey, version, header: headerOf(layout), body })
+  }
+
+  hasBodyOf(layout: Layout, kind: SampleKind, side: Side, version: number): boolean {
+    const schema = getMessage(this.api[side])
+    const body = getOrCreate(this.#bodies, `${kind} ${side} ${version}`, () =>
+      encodeMessage(schema, version, sampleValue(schema, version, kind)),
+    )
+    const row = layout.row('body')
+    return row >= 0 && sameBytes(layout.bytes.subarray(layout.start(row)), body)
   }
 
   /** Every frame that choosing samples can give without an edit. */

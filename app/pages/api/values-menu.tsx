@@ -23,13 +23,25 @@ const hasOpenedFrame = ({ store }: EditorExchange): boolean => SIDES.some((side)
 const isErrorShown = ({ store, response, isEdited }: EditorExchange): boolean =>
   !isEdited('request') && response.store.getState().bytes === store.getState().errorResponse
 
+/** The samples that fill only the bodies. */
+const BODY_SAMPLES: readonly SampleKind[] = ['defaults', 'nulls']
+
+/** Which of those the frames have in place of their start. */
+function findBodySample({ store, hasBodiesOf, hasEdits }: EditorExchange): SampleKind | undefined {
+  const { lastSample, filling } = store.getState()
+  // With only its header edited, the smallest instance can have the body of a sample too.
+  const fitting = hasEdits() && !hasBodiesOf(filling) ? BODY_SAMPLES.filter(hasBodiesOf) : []
+  return fitting.find((kind) => kind === lastSample) ?? fitting[0]
+}
+
 /** What the frames started from, and whether they were edited since. */
-function useValuesLabel(): { readonly label: string; readonly note?: string } {
+function useValuesLabel(): { readonly kind: SampleKind | 'error' | 'imported'; readonly note?: string } {
   const filling = useExchangeState((state) => state.filling)
   const [isEdited, isError, isImported] = [useIsEdited(), useDerived(isErrorShown), useDerived(hasOpenedFrame)]
-  if (isError) return { label: 'Error' }
-  const label = isImported ? 'Imported' : filling === 'example' ? 'Example' : 'Smallest'
-  return { label, ...(isEdited && { note: 'edited' }) }
+  const sample = useDerived(findBodySample)
+  if (isError) return { kind: 'error' }
+  if (sample) return { kind: sample }
+  return { kind: isImported ? 'imported' : filling, ...(isEdited && { note: 'edited' }) }
 }
 
 async function showError(exchange: EditorExchange): Promise<void> {
@@ -41,8 +53,8 @@ async function showError(exchange: EditorExchange): Promise<void> {
 }
 
 export function ValuesMenu() {
-  const { label, note } = useValuesLabel()
-  const text = `Values: ${label.toLowerCase()}`
+  const { kind, note } = useValuesLabel()
+  const text = `Values: ${kind}`
   return (
     <Menu label={text} note={note} name={note ? `${text} ${note}` : text} className="values-menu" Open={OpenMenu} />
   )
@@ -63,17 +75,17 @@ function useValueGroups(): readonly MenuGroup[] {
   const exchange = useExchange()
   const { filling, shownSide } = useExchangeState((state) => state)
   const isEdited = useIsEdited()
-  const { label: current } = useValuesLabel()
+  const { kind: current } = useValuesLabel()
   const error = {
     label: 'Error',
     hint: 'the example fails',
-    isCurrent: current === 'Error',
+    isCurrent: current === 'error',
     onSelect: () => void showError(exchange),
   }
   const both = KINDS.map(({ kind, label, hint }) => ({
     label,
     hint,
-    isCurrent: label === current,
+    isCurrent: kind === current,
     onSelect: () => {
       exchange.fillBoth(kind)
       announce(`Both sides are filled: ${label}`)

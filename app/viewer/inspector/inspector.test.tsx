@@ -16,7 +16,7 @@ describe('the inspector', () => {
     const user = await renderApp(PRODUCE)
     const legend = within(screen.getByRole('list', { name: 'Legend' })).getAllByRole('listitem')
     expect(legend.slice(0, 6).map(textOf).join(', ')).toBe(
-      'frame size 4 B, header 16 B, request body 31 B, RecordBatch 61 B, Record 138 B, tagged_fields 4 B',
+      'frame size 4 B, header, request body, RecordBatch 61 B, Record 138 B, tagged_fields 4 B',
     )
     expect(text()).toContain('Flexible: lengths are stored plus one')
     await user.click(within(inspector()).getByRole('button', { name: 'key' }))
