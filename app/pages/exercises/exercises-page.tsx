@@ -19,6 +19,7 @@ import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { FramesLegend } from '../../viewer/legend.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
 import { useKeyLabel } from '../../ui/keys.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { buildFrame, extractHex, findGapOffset, findMistake, REQUEST_SPEC, widenGap, withoutGap } from './check.ts'
 import { EXERCISE_PAGES, EXERCISES, findUnitOf, type Exercise } from './exercises.ts'
 import { GapFigure } from './gap-figure.tsx'
@@ -193,10 +194,10 @@ function useSolution(original: Exercise) {
   return { exercise, document, bytes, text, isReadable, setText }
 }
 
-function describeInput({ given, around }: Exercise, checkKeys: string): string {
+function describeInput({ given, around }: Exercise): string {
   if (given !== undefined) return 'Write your answer in hex.'
   if (around) return `Write the missing bytes in hex. They start at offset 0x${hexDigits(findGapOffset(around[0]))}.`
-  return `Write the whole frame in hex. A # starts a comment. Press ${checkKeys} to check it.`
+  return 'Write the whole frame in hex. A # starts a comment.'
 }
 
 function Attempt({ original }: { readonly original: Exercise }) {
@@ -275,13 +276,16 @@ function Attempt({ original }: { readonly original: Exercise }) {
       {action === 'type' && (
         <>
           <label className="exercise-hex" htmlFor={inputId}>
-            {describeInput(exercise, checkKeys)}
+            <Phrase>{describeInput(exercise)}</Phrase>
+            {given === undefined && !around && (
+              <span className="exercise-keys">{` Press ${checkKeys} to check it.`}</span>
+            )}
           </label>
           {around ? <GapFigure exercise={exercise}>{input}</GapFigure> : input}
         </>
       )}
       {action === 'select' && (
-        <p className="exercise-hex">
+        <p className="exercise-hex exercise-keys">
           Without a mouse, press Tab until you reach the bytes, move with the arrow keys, and press Enter.
         </p>
       )}

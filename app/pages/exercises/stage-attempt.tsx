@@ -113,9 +113,8 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
         <CopiedLine what="The command" text={bytesToText(sentBytes(stage), 'printf')} />
       </div>
       <label className="exercise-hex">
-        <Phrase>
-          Paste your program’s response in hex, as a dump or as a byte literal. Press {checkKeys} to check it.
-        </Phrase>
+        <Phrase>Paste your program’s response in hex, as a dump or as a byte literal.</Phrase>
+        <span className="exercise-keys">{` Press ${checkKeys} to check it.`}</span>
         <textarea
           className="code-input"
           translate="no"
