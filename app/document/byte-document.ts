@@ -36,6 +36,7 @@ import { hold, releaseAll } from './held-reading.ts'
 import { createHistory, type Undoable, type UndoHistory } from './history.ts'
 import { createRowOpener, type OpenedRow } from './opened-rows.ts'
 import { schemaStore } from './schema-store.ts'
+import { markSelectionIncidental } from './selection.ts'
 import { layoutOf, NO_FORMATS, type DocumentSource, type Formats } from './source.ts'
 
 /** An edit, and the rows before it. Keystrokes in one field are one edit. */
@@ -210,6 +211,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
 
   const show = (next: DocumentSource & { readonly layout: Layout }, marks: Marks): void => {
     store.setState({ ...next, ...marks, refusal: null })
+    markSelectionIncidental()
     retractDropped?.()
     retractDropped = undefined
     rows.refresh()

@@ -68,6 +68,25 @@ export const createSelectionStore = () =>
 /** The selection of the page. */
 export const selectionStore = createSelectionStore()
 
+/** The selected rows and bytes that only came with something else, such as an edit. */
+const incidental = new WeakSet<Selection | SelectedBytes>()
+
+function findSelected(): Selection | SelectedBytes | null {
+  const { selected, range } = selectionStore.getState()
+  return range ?? selected
+}
+
+/** Call it when the present selection is only where an edit takes place, or where one has led. */
+export function markSelectionIncidental(): void {
+  const selected = findSelected()
+  if (selected) incidental.add(selected)
+}
+
+export function isSelectedOnPurpose(): boolean {
+  const selected = findSelected()
+  return selected !== null && !incidental.has(selected) && !('from' in selected && selected.from === 'page')
+}
+
 /**
  * Subscribes to a part of the selection. Pick as little as possible, since the hover changes with every pointer move.
  */

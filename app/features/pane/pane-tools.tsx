@@ -6,6 +6,7 @@ import { useStore } from 'zustand'
 import { getApi } from '../../../codec/index.ts'
 import { useBroker } from '../../document/broker-store.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
+import { useSelection } from '../../document/selection.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { sourceWithNames } from '../../document/topic-names.ts'
 import { useCompareItems } from '../compare/compare-menu.tsx'
@@ -18,7 +19,8 @@ import { announce } from '../../ui/messages.ts'
 import { PendingOverlay } from '../../ui/overlay.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
-import { CopyMenu, useCopyGroups } from '../../viewer/copy/copy-menu.tsx'
+import { CopyMenu, labelWithSize, listCopyItems } from '../../viewer/copy/copy-menu.tsx'
+import { listParts } from '../../viewer/copy/list-parts.ts'
 import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import type { OpenBar } from '../../viewer/find/open-bar.ts'
 import { PRESENTED_FRAMES, writePresent } from '../../routing/router.ts'
@@ -73,8 +75,8 @@ export function PaneTools(props: PaneToolsProps) {
       <IconButton icon="redo" label="Redo" disabled={!canRedo} onClick={() => history.redo() && announce('Redone')} />
       <span className="pane-rule" />
       {props.tools}
-      <Menu label="Copy" name={`Copy ${subject} as`} Open={CopyMenu} />
       <ToolsContext value={{ ...props, onRecords: () => showRecords(true) }}>
+        <Menu label="Copy" name={`Copy ${subject} as`} Open={OpenCopyMenu} />
         <Menu label="" name="More actions" icon="more" className="pane-more" Open={MoreMenu} />
       </ToolsContext>
       {showsRecords && (
@@ -99,6 +101,20 @@ export const createPresentItem = (frame: number): MenuItem => ({
     viewStore.getState().openDialog('share')
   },
 })
+
+/** What can be copied, and the current frame among that. */
+function useParts() {
+  const { frames, frame } = useContext(ToolsContext)!
+  const { document } = frame.shown
+  // The menu stays mounted while it is closed.
+  useDocument(frames[0]!.shown.document, (state) => state)
+  useDocument(frames.at(-1)!.shown.document, (state) => state)
+  useSelection(({ selected, range }) => range ?? selected)
+  const parts = listParts(frames.map(({ shown }) => shown))
+  return { parts, first: parts.find((one) => one.document === document)! }
+}
+
+const OpenCopyMenu = (labels: MenuLabels) => <CopyMenu {...labels} {...useParts()} />
 
 const useNoItems = (): readonly MenuItem[] => []
 
@@ -129,8 +145,10 @@ function MoreMenu(labels: MenuLabels) {
     frame.findOriginal?.() ?? document.original,
     tools.listPeers?.() ?? [],
   )
-  const copyFrame = useCopyGroups('frame')
-  const copySelection = useCopyGroups('selection')
+  const { parts, first } = useParts()
+  const otherParts = parts
+    .filter((one) => one !== first)
+    .map((one) => ({ label: labelWithSize(one), groups: listCopyItems(one) }))
   // The grid's state is read when the menu opens, because the style sheet and the selection can change it too.
   const [grid, setGrid] = useState(readGrid)
   function readGrid() {
@@ -167,8 +185,8 @@ function MoreMenu(labels: MenuLabels) {
         },
       isPhone && { label: 'Redo', disabled: !canRedo, onSelect: () => document.redo() && announce('Redone') },
       ...pageItems,
-      isPhone && { label: 'Copy', groups: copyFrame.groups },
-      isPhone && copySelection.subjects.length > 1 && { label: 'Copy the selection', groups: copySelection.groups },
+      isPhone && { label: 'Copy', groups: listCopyItems(first) },
+      isPhone && otherParts.length > 0 && { label: 'Copy a part', groups: [{ items: otherParts }] },
     ),
     groupOf(
       { label: 'Find in the frame', keys: 'Ctrl F', movesFocus: true, onSelect: () => tools.onBar('find') },

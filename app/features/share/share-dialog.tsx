@@ -11,11 +11,13 @@ import { type EmbeddedStory, EmbedPanel, StoryEmbedPanel } from './embed-panel.t
 import { LinkPanel, type SharedLink } from './link-panel.tsx'
 import { PicturePanel } from './picture-panel.tsx'
 import { Presentation } from './presentation.tsx'
-import { listSharedFrames } from './shared-frame.ts'
+import { findFirstShared, listSharedFrames } from './shared-frame.ts'
 import './share-dialog.css'
 
 export interface ShareDialogProps {
   readonly shown: readonly ShownBytes[]
+  /** The index of the frame in view. */
+  readonly current?: number | undefined
   readonly link: (showSecrets: boolean) => SharedLink
   readonly onClose: () => void
   /** False on a page that presents itself. */
@@ -71,6 +73,7 @@ export function ShareDialog({ canPresent = true, ...props }: ShareDialogProps) {
 
 function ShareChoices({
   shown,
+  current = 0,
   link,
   onClose,
   canPresent,
@@ -80,12 +83,12 @@ function ShareChoices({
 }: ShareDialogProps & { readonly onPresent: (frame: number) => void }) {
   const [subjects] = useState(() => listSharedFrames(shown))
   const [mode, setMode] = useState<(typeof MODES)[number]['value']>('link')
-  const [wanted, setWanted] = useState<string>()
+  const [wanted, setWanted] = useState(() => (story ? undefined : findFirstShared(subjects, shown[current])?.id))
   const [linked, setLinked] = useState<'frames' | 'page'>('frames')
   const linksToPage = page !== undefined && linked === 'page'
   const choices = [
     ...(story && mode !== 'link' ? [{ value: 'story', label: 'Story' }] : []),
-    ...subjects.map(({ label }, i) => ({ value: String(i), label })),
+    ...subjects.map(({ id, label }) => ({ value: id, label })),
   ]
   const chosen = (choices.find(({ value }) => value === wanted) ?? choices[0])?.value ?? ''
   const isOffered = {
@@ -96,7 +99,7 @@ function ShareChoices({
   }
   const [secrets, setSecrets] = useState<(typeof SECRET_CHOICES)[number]['value']>('mask')
   const showSecrets = secrets === 'include'
-  const subject = chosen === 'story' ? undefined : subjects[Number(chosen)]
+  const subject = subjects.find(({ id }) => id === chosen)
   return (
     <Dialog title="Share" onClose={onClose}>
       <div className="share-choices">
@@ -132,7 +135,11 @@ function ShareChoices({
       </div>
       {mode === 'link' && linksToPage && <PageLink what={page.what} />}
       {mode === 'link' && !linksToPage && (
-        <LinkPanel link={link(showSecrets)} showSecrets={showSecrets} frames={subjects.filter(({ part }) => !part)} />
+        <LinkPanel
+          link={link(showSecrets)}
+          showSecrets={showSecrets}
+          frames={subjects.filter(({ kind }) => kind === 'frame')}
+        />
       )}
       {story && chosen === 'story' && (mode === 'embed' ? <StoryEmbedPanel {...story} /> : story.picture)}
       {mode === 'embed' && subject && <EmbedPanel key={chosen} subject={subject} showSecrets={showSecrets} />}

@@ -4,7 +4,7 @@ import { selectionStore } from '../../document/selection.ts'
 import { type LinkedView, pasteHref } from './paste-link.ts'
 import { ShareDialog, type ShareDialogProps } from './share-dialog.tsx'
 
-type ShareFramesProps = Omit<LinkedView, 'at'> & Omit<ShareDialogProps, 'link' | 'story'>
+type ShareFramesProps = Omit<LinkedView, 'at'> & Omit<ShareDialogProps, 'link' | 'story' | 'current'>
 
 export function ShareFrames({ shown, current, showsFields, ...dialog }: ShareFramesProps) {
   const frames = shown.map(({ document }) => document.store.getState())
@@ -17,5 +17,5 @@ export function ShareFrames({ shown, current, showsFields, ...dialog }: ShareFra
     what: `The link opens ${shown.map(({ title }) => title).join(' and ')} as pasted bytes.`,
     ...(isTooLarge && { omitted: 'These bytes are more than a link can carry (1 MiB).' }),
   })
-  return <ShareDialog {...dialog} shown={shown} link={link} />
+  return <ShareDialog {...dialog} shown={shown} current={current} link={link} />
 }

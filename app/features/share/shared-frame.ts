@@ -1,21 +1,12 @@
 /** What can be shared of a page: its frames, and what is selected of one of them. */
-import {
-  captionFor,
-  frameLine,
-  frameParts,
-  getApi,
-  sameBytes,
-  specTitle,
-  utf8Encode,
-  type Layout,
-} from '../../../codec/index.ts'
-import type { ByteDocument, DocumentState } from '../../document/byte-document.ts'
+import { captionFor, frameLine, frameParts, getApi, sameBytes, specTitle, utf8Encode } from '../../../codec/index.ts'
 import { frameOf } from '../../document/examples.ts'
 import { linkedRows } from '../../document/opened-rows.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
-import { selectionStore } from '../../document/selection.ts'
-import { layoutShown, layoutWith, type ShownBytes } from '../../document/shown-bytes.ts'
-import { bytesHref, fileNameOf, partOfFrame, type SelectedPart } from '../../viewer/copy/copy-forms.ts'
+import { isSelectedOnPurpose, selectionStore } from '../../document/selection.ts'
+import type { ShownBytes } from '../../document/shown-bytes.ts'
+import { bytesHref, fileNameOf } from '../../viewer/copy/copy-forms.ts'
+import { listParts, type OfferedPart } from '../../viewer/copy/list-parts.ts'
 import { findBytesInUrl } from '../../routing/bytes-in-url.ts'
 import { encodeLink } from './link.ts'
 import { MAX_LINK_BYTES } from '../../document/link-fragment.ts'
@@ -26,33 +17,27 @@ import { requestsExample } from '../../routing/route-of.ts'
 import { apiHref, absoluteUrl } from '../../routing/router.ts'
 
 /** A frame, or a part of one. */
-export interface SharedFrame {
-  /** Its name in the choice of what to share, such as `Request` or `Acks`. */
-  readonly label: string
+export interface SharedFrame extends OfferedPart {
   /** Such as `Produce v9 request, 245 bytes`. */
   readonly caption: string
-  readonly document: ByteDocument
-  readonly state: DocumentState
-  /** The layout that has the part: that of the frame, or of one of its decompressed batches. */
-  readonly layout: Layout
-  readonly part?: SelectedPart
 }
 
-/** The selected part if there is one, then each frame. */
-export function listSharedFrames(shown: readonly ShownBytes[]): SharedFrame[] {
-  const { selected, range } = selectionStore.getState()
-  const frames = shown.map(({ document, title }): SharedFrame => {
-    const state = document.store.getState()
-    return { label: title, caption: captionFor(state.spec, state.layout), document, state, layout: state.layout }
+export const listSharedFrames = (shown: readonly ShownBytes[]): SharedFrame[] =>
+  listParts(shown.map(({ document, title }) => ({ document, title }))).map((offered) => {
+    const { kind, state, layout, part } = offered
+    // A link can name decompressed content only by its bytes.
+    const content = kind === 'decompressed' && { part: { start: 0, end: layout.bytes.length, row: -1, name: '' } }
+    return { ...offered, ...content, caption: captionFor(state.spec, layout, part) }
   })
-  const at = shown.findIndex(({ document }) => document.id === selected?.document)
-  const frame = frames[at]
-  if (!frame || !selected) return frames
-  const layout = range ? layoutShown(frame.state, range.row) : layoutWith(frame.state, selected.path)
-  const part = partOfFrame(layout, selected.document, selected, range)
-  if (!part) return frames
-  const caption = captionFor(frame.state.spec, layout, part)
-  return [{ ...frame, label: part.name || 'Selected bytes', caption, layout, part }, ...frames]
+
+/** What Share begins with: a part that was selected on purpose, or else the frame that is in use. */
+export function findFirstShared(
+  frames: readonly SharedFrame[],
+  current: ShownBytes | undefined,
+): SharedFrame | undefined {
+  const inUse = selectionStore.getState().selected?.document ?? current?.document.id
+  const chosen = isSelectedOnPurpose() ? frames.find(({ isSelected }) => isSelected) : undefined
+  return chosen ?? frames.find(({ document }) => document.id === inUse) ?? frames[0]
 }
 
 /**

@@ -17,7 +17,8 @@ export function SharePage({ onClose }: { readonly onClose: () => void }) {
     ...currentLink(exchange, undefined, showSecrets),
     what: describeLink(exchange),
   })
-  return <ShareDialog shown={shown} link={link} onClose={onClose} />
+  const current = SIDES.indexOf(exchange.store.getState().shownSide)
+  return <ShareDialog shown={shown} current={current} link={link} onClose={onClose} />
 }
 
 /** A sentence that says what the link shows. */

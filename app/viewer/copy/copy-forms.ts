@@ -8,7 +8,6 @@ import {
   layoutToText,
   markdownTable,
   rowToKafkaJson,
-  specTitle,
   visibleJson,
   type ByteForm,
   type FrameSpec,
@@ -38,8 +37,8 @@ export function partOfFrame(
   return { start: layout.start(row), end: layout.end(row), row, name: layout.name(row) }
 }
 
-/** Formats a part of a frame for the clipboard. Throws an error for the user if the part has no such form. */
-export function copyOf(form: CopyForm, layout: Layout, part: SelectedPart, spec: FrameSpec): string {
+/** Formats a part of a frame for the clipboard; `constant` names it in code. Throws an error for the user if the part has no such form. */
+export function copyOf(form: CopyForm, layout: Layout, part: SelectedPart, spec: FrameSpec, constant: string): string {
   const bytes = layout.bytes.subarray(part.start, part.end)
   switch (form) {
     case 'fields':
@@ -62,7 +61,7 @@ export function copyOf(form: CopyForm, layout: Layout, part: SelectedPart, spec:
     case 'hex':
       return hexEncode(bytes, ' ')
     default:
-      return bytesToText(bytes, form, part.name === '' ? specTitle(spec) : part.name)
+      return bytesToText(bytes, form, constant)
   }
 }
 

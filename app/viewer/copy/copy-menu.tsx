@@ -1,60 +1,59 @@
-/** The menu that copies a frame, or the selected part of it, in various forms, and downloads its bytes. */
+/** The menu that copies a frame, or a part of it, in various forms, and downloads its bytes. */
 import { save } from '../../ui/save-bytes.ts'
 import { useState } from 'react'
-import { formatCount, literalLabel, LITERAL_LANGUAGES, overlaps } from '../../../codec/index.ts'
+import { formatCount, isFramed, literalLabel, LITERAL_LANGUAGES, overlaps, specTitle } from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
-import { useSelection } from '../../document/selection.ts'
-import { layoutShown, layoutWith, shownLayouts, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
-import type { MenuGroup, MenuSubject } from '../../ui/menu-content.tsx'
+import type { MenuGroup } from '../../ui/menu-content.tsx'
 import { MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { say, warn } from '../../ui/messages.ts'
-import { useView } from '../../ui/view-store.ts'
+import { viewStore } from '../../ui/view-store.ts'
 import { rememberCopy } from './copied-part.ts'
-import { copyOf, fileNameOf, partOfFrame, type CopyForm } from './copy-forms.ts'
+import { copyOf, fileNameOf, type CopyForm } from './copy-forms.ts'
+import type { OfferedPart } from './list-parts.ts'
 
 /** The languages that the menu offers: those of common clients. The CLI has more. */
 const LANGUAGES = LITERAL_LANGUAGES.filter((language) => !['node', 'erlang', 'elixir'].includes(language))
 
-export function CopyMenu(labels: MenuLabels) {
-  const [value, onChange] = useState('frame')
-  const { groups, subjects: options } = useCopyGroups(value)
+export const labelWithSize = ({ label, layout, part }: OfferedPart): string =>
+  `${label}, ${formatCount(part ? part.end - part.start : layout.bytes.length, 'byte')}`
+
+interface CopyMenuProps extends MenuLabels {
+  readonly parts: readonly OfferedPart[]
+  /** The part that it begins with. */
+  readonly first: OfferedPart
+}
+
+export function CopyMenu({ parts, first, ...labels }: CopyMenuProps) {
+  const [value, onChange] = useState(first.id)
+  const options = parts.map((one) => ({
+    value: one.id,
+    label: labelWithSize(one),
+    isName: one.kind === 'selection' && one.part?.name !== '',
+  }))
   const subject = options.length > 1 ? { title: 'What to copy', value, options, onChange } : undefined
-  return <MenuContent {...labels} groups={groups} subject={subject} />
+  return (
+    <MenuContent {...labels} groups={listCopyItems(parts.find(({ id }) => id === value) ?? first)} subject={subject} />
+  )
 }
 
-interface CopyGroups {
-  readonly groups: readonly MenuGroup[]
-  /** The choices of what to copy: the frame, its decompressed content, or the selection. */
-  readonly subjects: MenuSubject['options']
-}
-
-/** The items that copy a subject: `frame`, `content` or `selection`. */
-export function useCopyGroups(subject: string): CopyGroups {
-  const shown = useShownBytes()
-  const state = useDocument(shown.document, (now) => now)
-  const { spec } = state
-  const secretsShown = useView((view) => view.secretsShown)
-  const { selected, range } = useSelection((state) => state)
-  const selectedLayout = range
-    ? layoutShown(state, range.row)
-    : layoutWith(shownLayouts(state, shown.meant), selected?.path ?? '')
-  const selection = partOfFrame(selectedLayout, shown.document.id, selected, range)
-  const layout = subject === 'frame' || !selection ? state.layout : selectedLayout
-  const part = (subject === 'selection' && selection) || { start: 0, end: layout.bytes.length, row: 0, name: '' }
+/** The items that copy a part. */
+export function listCopyItems(offered: OfferedPart): MenuGroup[] {
+  const { document, layout, part = { start: 0, end: layout.bytes.length, row: 0, name: '' } } = offered
+  const { spec } = offered.state
 
   /** Masked bytes must not leave the page. Returns true, and shows a message, if the bytes have a masked secret. */
   const refuses = (done: 'copied' | 'saved', hasSecret: boolean): boolean => {
-    const isRefused = hasSecret && !secretsShown
+    const isRefused = hasSecret && !viewStore.getState().secretsShown
     if (isRefused) say(`Not ${done}: these bytes hold a password or a token. Choose Show secrets first`)
     return isRefused
   }
   const partHasSecret = (): boolean =>
-    overlaps(documentSecrets(shown.document.store.getState(), layout), part.start, part.end)
+    overlaps(documentSecrets(document.store.getState(), layout), part.start, part.end)
   const copy = async (form: CopyForm, label: string): Promise<void> => {
     if (refuses('copied', partHasSecret())) return
     try {
-      const text = copyOf(form, layout, part, spec)
+      const text = copyOf(form, layout, part, spec, nameConstant(offered))
       rememberCopy(text, layout.bytes.subarray(part.start, part.end), layout)
       await copyAndSay(label, text)
     } catch (error) {
@@ -70,7 +69,7 @@ export function useCopyGroups(subject: string): CopyGroups {
       save(layout.bytes.subarray(part.start, part.end), fileNameOf(spec, part.name))
   }
   const languages = LANGUAGES.map((language) => item(language, literalLabel(language)))
-  const groups: readonly MenuGroup[] = [
+  return [
     { items: [item('hex', 'Hex'), item('fields', 'Hex with fields'), item('base64', 'Base64')] },
     { items: [item('json', 'Kafka JSON'), item('text', 'Text tree'), item('markdown', 'Markdown table')] },
     {
@@ -81,20 +80,14 @@ export function useCopyGroups(subject: string): CopyGroups {
       ],
     },
   ]
-  const subjects = [
-    { value: 'frame', label: `${shown.title}, ${formatCount(state.bytes.length, 'byte')}` },
-    ...(selection && selectedLayout.origin
-      ? [{ value: 'content', label: `Decompressed, ${formatCount(selectedLayout.bytes.length, 'byte')}` }]
-      : []),
-    ...(selection
-      ? [
-          {
-            value: 'selection',
-            label: `${selection.name || 'Selected bytes'}, ${formatCount(selection.end - selection.start, 'byte')}`,
-            isName: Boolean(selection.name),
-          },
-        ]
-      : []),
-  ]
-  return { groups, subjects }
+}
+
+/** Decode recognises a frame or a body by this name. */
+function nameConstant({ kind, part, state: { spec } }: OfferedPart): string {
+  if (kind === 'selection' && part?.name) return part.name
+  if (kind === 'selection' || kind === 'decompressed') return kind
+  if (!isFramed(spec) || spec.apiKey === undefined) return specTitle(spec)
+  const version = spec.version === undefined ? '' : `v${spec.version}`
+  const isBody = kind === 'body' || spec.format === 'body'
+  return [specTitle({ ...spec, version: undefined }), spec.side, version, isBody ? 'body' : ''].join(' ')
 }

@@ -1,6 +1,7 @@
 /** The editing commands of the tree, its tables, the Fields view and a comparison. Each view keeps its focus and scrolling. */
 import { elementsFromJson, type Edit, type Layout } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
+import { markSelectionIncidental } from '../../document/selection.ts'
 import { layoutWith, READ_ONLY_NOTE } from '../../document/shown-bytes.ts'
 import { say } from '../../ui/messages.ts'
 import { editKind } from './edit-kind.ts'
@@ -33,17 +34,29 @@ export interface RowAddress {
 export const hasPath = ({ store }: ByteDocument, path: string): boolean =>
   layoutWith(store.getState(), path).row(path) >= 0
 
+async function apply(view: EditingView, edit: Edit, thenSelect?: string): Promise<void> {
+  await view.edit(edit, thenSelect)
+  markSelectionIncidental()
+}
+
+/** Returns whether there is new content at `path`, with an input. */
+export function editNewContent(view: EditingView, path: string): boolean {
+  const hasInput = hasPath(view.document, path) && view.editFirstValue(path)
+  markSelectionIncidental()
+  return hasInput
+}
+
 /** Sets a field to null, or from null to its smallest value, which is then edited. */
 export async function setNull(view: EditingView, { layout, row, path }: RowAddress, isNull: boolean): Promise<void> {
-  await view.edit(nullEdit(layout, row, isNull))
-  if (!isNull && hasPath(view.document, path)) view.editFirstValue(path)
+  await apply(view, nullEdit(layout, row, isNull))
+  if (!isNull) editNewContent(view, path)
 }
 
 /** Makes an edit that adds the row at `path`, and starts editing it. */
 export async function insert(view: EditingView, layout: Layout, edit: Edit, path: string): Promise<void> {
   if (layout.subject.fixed) return say(READ_ONLY_NOTE)
-  await view.edit(edit)
-  if (hasPath(view.document, path) && view.editFirstValue(path)) beginElement(view.document, path)
+  await apply(view, edit)
+  if (editNewContent(view, path)) beginElement(view.document, path)
 }
 
 /** Adds an element to a list, by default at its end. */
@@ -64,26 +77,26 @@ export async function addSeveral(
       : Array.from({ length: what }, (): undefined => undefined)
   // The keys in JSON stay as they were typed, even if they repeat. Records have none, and move the watermarks.
   const follow = typeof what === 'number' || list.endsWith('.records')
-  await view.edit({ op: 'insert', path: insertPath(list), index, values, follow }, `${list}[${index}]`)
+  await apply(view, { op: 'insert', path: insertPath(list), index, values, follow }, `${list}[${index}]`)
 }
 
 /** Inserts a copy of an element right after it, and selects the copy. */
 export async function duplicate(view: EditingView, { layout, row, path }: RowAddress): Promise<void> {
   const edit = duplicateElement(layout, row, path)
   const element = splitElementPath(path)
-  if (edit !== null && element !== null) await view.edit(edit, siblingPath(path, element.index + 1))
+  if (edit !== null && element !== null) await apply(view, edit, siblingPath(path, element.index + 1))
 }
 
 /** Moves an element one position up or down. */
 export async function move(view: EditingView, { layout, path }: RowAddress, by: -1 | 1): Promise<void> {
   const element = splitElementPath(path)
   const edit = element === null ? null : moveElement(path, by, countOf(layout, element.list))
-  if (edit !== null && element !== null) await view.edit(edit, siblingPath(path, element.index + by))
+  if (edit !== null && element !== null) await apply(view, edit, siblingPath(path, element.index + by))
 }
 
 /** Moves an element to the index `to` of its list. */
 export const moveTo = (view: EditingView, path: string, to: number): Promise<void> =>
-  view.edit({ op: 'move', path, to }, siblingPath(path, to))
+  apply(view, { op: 'move', path, to }, siblingPath(path, to))
 
 /** Removes an element and selects the next, removes a tagged field, or sets a nullable field to null. */
 export async function remove(view: EditingView, address: RowAddress): Promise<void> {
@@ -93,8 +106,8 @@ export async function remove(view: EditingView, address: RowAddress): Promise<vo
   if (element !== null) {
     const left = countOf(layout, element.list) - 1
     const next = left === 0 ? element.list : siblingPath(path, Math.min(element.index, left - 1))
-    await view.edit(removeElement(path), next)
-  } else if (shape.field !== undefined && shape.field.tag >= 0) await view.edit(removeElement(path))
+    await apply(view, removeElement(path), next)
+  } else if (shape.field !== undefined && shape.field.tag >= 0) await apply(view, removeElement(path))
   else if (shape.nullable === true && editKind(shape, path) !== null) await setNull(view, address, true)
 }
 

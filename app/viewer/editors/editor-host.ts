@@ -1,6 +1,7 @@
 /** What an editor needs from the tree or Fields view that contains it. */
 import { createContext, useContext, type KeyboardEvent, type MouseEvent } from 'react'
 import type { Edit, Value } from '../../../codec/index.ts'
+import { markSelectionIncidental } from '../../document/selection.ts'
 import { isCharacter } from '../../ui/keys.ts'
 
 export interface EditorHost {
@@ -37,6 +38,7 @@ export function handleSwitchKey(event: KeyboardEvent, host: EditorHost, path: st
   if (key === 'Escape') host.leaveEditor()
   const isLetter = isCharacter(event) && key !== ' ' && currentTarget instanceof HTMLButtonElement
   const hasMoved = key === 'Tab' && host.editNext(path, shiftKey ? -1 : 1) !== undefined
+  if (hasMoved || key.startsWith('Arrow')) markSelectionIncidental()
   if (key === 'Escape' || isLetter || hasMoved) event.preventDefault()
 }
 

@@ -14,7 +14,7 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { HALF_BYTE, utf8Encode, type ByteMatch, type Layout, type Range } from '../../../codec/index.ts'
-import { selectionStore } from '../../document/selection.ts'
+import { markSelectionIncidental, selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { commandLetter, isCharacter, type Keystroke } from '../../ui/keys.ts'
 import { say } from '../../ui/messages.ts'
@@ -132,6 +132,7 @@ export class GridEditor {
     const length = Math.min(layout.bytes.length, Math.max(this.getView().length, offset + 1))
     this.setView({ ...this.getView(), layout, length })
     this.go(offset)
+    markSelectionIncidental()
   }
 
   /** Selects the row at the caret. The caret only applies within a row that was selected in the grid. */

@@ -293,7 +293,7 @@ export class TreeCommands implements EditorHost, edits.EditingView {
       document.settle()
       await document.edit(edit, withFormat(document.store.getState().formats, path, format))
       document.settle()
-      if (edits.hasPath(document, path)) this.editFirstValue(path)
+      edits.editNewContent(this, path)
     })
   }
 
