@@ -47,7 +47,8 @@ export interface MenuSubject {
   readonly title: string
   readonly value: string
   readonly options: readonly (Pick<MenuItem, 'label' | 'isName'> & { readonly value: string })[]
-  readonly onChange: (value: string) => void
+  /** Called with undefined when the menu opens or closes, so that it always begins with the default. */
+  readonly onChange: (value: string | undefined) => void
 }
 
 interface MenuContentProps extends MenuLabels {
@@ -62,7 +63,7 @@ export function MenuContent({ groups, subject, align = 'end', ...labels }: MenuC
   const button = useRef<HTMLButtonElement>(null)
   return (
     // Not modal: the modal kind writes a style element, which the page's security policy refuses.
-    <Dropdown.Root defaultOpen modal={false}>
+    <Dropdown.Root defaultOpen modal={false} onOpenChange={() => subject?.onChange(undefined)}>
       <Dropdown.Trigger ref={button} {...menuButtonProps(labels)} />
       <Popup groups={groups} align={align} returnFocus={() => button.current?.focus()}>
         {subject && (

@@ -25,7 +25,7 @@ interface CopyMenuProps extends MenuLabels {
 }
 
 export function CopyMenu({ parts, first, ...labels }: CopyMenuProps) {
-  const [value, onChange] = useState(first.id)
+  const [value = first.id, onChange] = useState<string>()
   const options = parts.map((one) => ({
     value: one.id,
     label: labelWithSize(one),
