@@ -117,7 +117,6 @@ test('the editors are those of the tree: for an unknown SASL token, and with Dow
   await page.getByRole('button', { name: 'All fields' }).click()
   await inB('body.AuthBytes').locator('.row-value').click()
   await expect(inB('body.AuthBytes').getByRole('textbox')).toBeFocused()
-  await page.getByRole('button', { name: 'Inputs' }).click()
   await page.getByRole('textbox', { name: 'Input A' }).fill(metadata(['a'], 1))
   await page.getByRole('textbox', { name: 'Input B' }).fill(metadata(['b'], 1))
   await inB('body.Topics[0].Name').locator('.row-value').click()

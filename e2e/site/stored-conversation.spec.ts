@@ -113,7 +113,7 @@ test('a pasted conversation stores Read as, and its undo leaves the text and oth
   await expect(undo).toBeDisabled()
   await exchanges.last().click()
   await expect(page.getByRole('tree')).toContainText('12345')
-  await page.getByRole('button', { name: 'Show the frames' }).click()
+  await page.getByRole('button', { name: 'Show the text' }).click()
   await items(page).last().click()
   await expect(page.getByRole('tree')).toContainText('12345')
   await page.goBack()
