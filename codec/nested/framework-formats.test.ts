@@ -18,7 +18,7 @@ import {
   type StructValue,
   utf8Encode,
 } from '../index.ts'
-import { decodeHeaderValue } from '../analysis/records/listed-record.ts'
+import { decodeHeaderValue } from '../analysis/records/header-value.ts'
 import { layoutFault } from '../testdata/layout-fault.ts'
 import { runs } from '../testdata/runs.ts'
 import { FRAMEWORK_FORMATS } from './framework-formats.ts'

@@ -40,8 +40,10 @@ it('downloads at most 710 kB for a first paste, without its fonts, and no captur
   const scripts = initialScripts('decode/index.html')
   expect(scripts).toContainEqual(expect.stringContaining('paste-worker'))
   expect(scripts.filter((file) => readFileSync(file, 'utf8').includes('capture-panel'))).toEqual([])
-  const files = new Set(['dist/decode/index.html', ...scripts, ...filesNamedBy('decode/index.html')])
-  const counted = [...files].filter((file) => /\.(?:html|css|js)$/.test(file))
+  // The sheets that were joined into one are named too, but disabled.
+  const sheets = filesNamedBy('decode/index.html').filter((file) => /(?:index|joined)-\w+\.css$/.test(file))
+  expect(sheets).toHaveLength(2)
+  const counted = ['dist/decode/index.html', ...scripts, ...sheets]
   expect(counted.reduce((sum, file) => sum + sizeOf(file), 0)).toBeLessThanOrEqual(710_000)
 })
 

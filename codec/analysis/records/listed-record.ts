@@ -13,12 +13,10 @@ import { toKafkaJson } from '../../message/kafka-json.ts'
 import type { RecordFormats } from '../../nested/field-formats.ts'
 import { decodeNested } from '../../nested/decode-nested.ts'
 import type { NestedFormat } from '../../nested/nested-format.ts'
-import { findNumberHeader } from '../../nested/plain-formats.ts'
 import { hasSecretProperty } from '../../nested/secrets/secret-records.ts'
 import { METADATA_RECORD } from '../../nested/catalog-formats.ts'
 import { everyRecord, type Long, type PlainRecord } from '../../records/walk-records.ts'
 import { detectHeader, mayBeSchemaHeader } from '../../nested/registry/framing.ts'
-import { decodePlainText } from '../../nested/values/json.ts'
 import { type ResolvedValue, resolveValue } from '../../nested/values/resolve.ts'
 import type { RecordPart, Schemas } from '../../nested/values/types.ts'
 
@@ -201,12 +199,4 @@ export class ListedRecord {
     })
     return value.text === undefined ? { ...value, text: hexEncode(bytes) } : (value as DecodedPart)
   }
-}
-
-export function decodeHeaderValue(bytes: Uint8Array | null, name = ''): DecodedPart | null {
-  if (!bytes) return null
-  if (findNumberHeader(name, bytes.length))
-    return { format: 'json', text: String(BigInt.asIntN(8 * bytes.length, BigInt(`0x${hexEncode(bytes)}`))) }
-  const text = decodePlainText(bytes)
-  return text === undefined ? { format: 'bytes', text: hexEncode(bytes) } : { format: 'text', text }
 }

@@ -1,10 +1,10 @@
 /** Says which record of a tool's output a key or value belongs to, as text and as JSON. */
 import { hexEncode } from '../../bytes/hex.ts'
 import { quotedText, visibleText } from '../../bytes/visible-text.ts'
-import { decodeHeaderValue } from '../../analysis/records/listed-record.ts'
+import { decodeHeaderValue } from '../../analysis/records/header-value.ts'
 import type { PrintedPart } from '../../input/tools/printed-record.ts'
 import { plural } from '../../bytes/quantities.ts'
-import { formatTimestamp } from './record-lines.ts'
+import { formatTimestamp } from './format-timestamp.ts'
 
 const MAX_SHOWN_LENGTH = 300
 

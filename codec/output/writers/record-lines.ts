@@ -1,11 +1,8 @@
 /** Records as text, JSON Lines or CSV. Programs depend on the names, which docs/json-output.md lists. */
 import { escapeControls, visibleJsonText, visibleText } from '../../bytes/visible-text.ts'
-import {
-  decodeHeaderValue,
-  type BatchContext,
-  type DecodedPart,
-  type ListedRecord,
-} from '../../analysis/records/listed-record.ts'
+import { type BatchContext, type DecodedPart, type ListedRecord } from '../../analysis/records/listed-record.ts'
+import { decodeHeaderValue } from '../../analysis/records/header-value.ts'
+import { formatTimestamp } from './format-timestamp.ts'
 import { describePartProblem } from '../../analysis/filter/record-notes.ts'
 import type { RecordOrigin } from '../../analysis/filter/record-scan.ts'
 import { controlTypeOf } from '../../analysis/facts/transaction-endings.ts'
@@ -37,18 +34,6 @@ export function listMarks(record: ListedRecord): string[] {
   if (batch.isAborted) marks.push('aborted')
   if (batch.error !== undefined) marks.push(`${batch.outcome!}: ${batch.error}`)
   return marks
-}
-
-/** The end of the year 9999. */
-const MAX_TIME = 253_402_300_799_999
-let lastSecond = { second: NaN, text: '' }
-
-/** ISO 8601 in UTC. Date is slow, and neighbouring records mostly share their second. */
-export function formatTimestamp(timestamp: Long | null): string {
-  if (typeof timestamp !== 'number' || timestamp < 0 || timestamp > MAX_TIME) return String(timestamp ?? '')
-  const second = Math.floor(timestamp / 1000)
-  if (second !== lastSecond.second) lastSecond = { second, text: new Date(timestamp).toISOString().slice(0, -4) }
-  return `${lastSecond.text}${String(timestamp % 1000).padStart(3, '0')}Z`
 }
 
 const isString = ({ format }: DecodedPart): boolean => format === 'text' || format === 'bytes' || format === 'masked'

@@ -8,14 +8,8 @@ import { Writer } from '../../bytes/writer.ts'
 import type { BatchContext, ListedRecord } from '../../analysis/records/listed-record.ts'
 import type { RecordOrigin } from '../../analysis/filter/record-scan.ts'
 import { isJsonDocument } from '../../nested/values/is-json.ts'
-import {
-  CSV_HEADER,
-  formatLineEnd,
-  formatLineStart,
-  formatRecord,
-  formatTimestamp,
-  type RecordFormat,
-} from './record-lines.ts'
+import { CSV_HEADER, formatLineEnd, formatLineStart, formatRecord, type RecordFormat } from './record-lines.ts'
+import { formatTimestamp } from './format-timestamp.ts'
 
 const QUOTE = 0x22
 const BACKSLASH = 0x5c
