@@ -12,7 +12,7 @@ import {
   visibleText,
 } from '../../../../codec/index.ts'
 import { createHistory } from '../../../document/history.ts'
-import { selectionStore } from '../../../document/selection.ts'
+import { markSelectionIncidental, selectionStore } from '../../../document/selection.ts'
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../../../document/shown-bytes.ts'
 import {
   type OpenConversation,
@@ -63,7 +63,14 @@ function findStart(
   const hasField = field?.path !== undefined && layout.row(field.path.replace(/\.records\[.*/, '')) >= 0
   const path = hasField ? field.path : error >= 0 ? layout.path(error) : undefined
   const side = frame === request ? 'request' : 'response'
-  return { side, isDefault: !field && row.errors.length === 0, document, path, record: field?.record } as const
+  return {
+    side,
+    isRequested: hasField,
+    isDefault: !field && row.errors.length === 0,
+    document,
+    path,
+    record: field?.record,
+  } as const
 }
 
 /** The index of the frame in view. A side that the user chose stays for the next exchange, unless that opens at a field. */
@@ -118,6 +125,7 @@ export function ExchangeView({ exchange, storesEdits, onBack, heading }: Exchang
     selectionStore.getState().clear()
     if (start?.record) void revealRecord(start.document, start.record)
     else if (start?.path !== undefined) selectionStore.getState().select(start.document.id, start.path, 'link')
+    if (!start?.isRequested) markSelectionIncidental()
   }, [start])
   const [first] = shown
   usePageCommands(
