@@ -59,8 +59,8 @@ export async function acceptFiles(from: readonly File[], open: typeof openFiles,
     // Other files in a folder of schemas, such as a README, must not replace what is open.
     const isSchemaFolder = others.length < files.length && rest.every(({ name }) => name.includes('/'))
     if (!isSchemaFolder || (await Promise.all(rest.map(isConversation))).includes(true))
-      return await openOrPaste(rest, open, box)
-    if (rest.length > 0) say(`Added the schemas, and skipped ${plural(rest.length, 'other file')}`)
+      await openOrPaste(rest, open, box)
+    else if (rest.length > 0) say(`Added the schemas, and skipped ${plural(rest.length, 'other file')}`)
   } catch (error) {
     if (isReadError(error)) warn(`${from[0]!.name}: ${CHANGED_FILE}.`)
     else if (error instanceof InputError || error instanceof DOMException) warn(`${from[0]!.name}: ${error.message}`)
@@ -84,27 +84,25 @@ async function acceptKeyLog(file: File): Promise<boolean> {
   return true
 }
 
-async function openOrPaste(
-  files: readonly File[],
-  open: typeof openFiles,
-  { accept, maxAsText }: FileTarget,
-): Promise<void> {
+async function openOrPaste(files: readonly File[], open: typeof openFiles, box: FileTarget): Promise<void> {
   const [file] = files
   if (!file) return
-  if (files.every(({ size }) => size === 0)) return warn(`${file.name} is empty.`)
-  if (files.length > 1 || isStandIn(file) || (await isConversation(file))) {
+  if (files.every(({ size }) => size === 0)) warn(`${file.name} is empty.`)
+  else if (files.length > 1 || isStandIn(file) || (await isConversation(file))) {
     viewStore.getState().openDialog(null)
     // The reader reports a file that cannot be read.
     const text = await readHead(file).then(textInBytes, () => undefined)
-    return open(files, TOOL_OUTPUT.test(text ?? '') ? 'records' : undefined)
-  }
-  if (file.size > MAX_FILE_BYTES) return warn(`${file.name} is larger than 64 MiB, the limit for this kind of file.`)
+    open(files, TOOL_OUTPUT.test(text ?? '') ? 'records' : undefined)
+  } else if (file.size > MAX_FILE_BYTES) warn(`${file.name} is larger than 64 MiB, the limit for this kind of file.`)
+  else box.accept(await readForBox(file, box.maxAsText))
+}
+
+async function readForBox(file: File, maxAsText: number): Promise<string | File> {
   const { text, chunks } = await openContent(readWhole(file), (note) => warn(`${file.name}: ${note}`))
-  if (text) {
-    let all = ''
-    for await (const part of text) all += part
-    accept(all)
-  } else accept(file.size <= maxAsText ? hexText(await readAllBytes(chunks)) : file)
+  if (!text) return file.size <= maxAsText ? hexText(await readAllBytes(chunks)) : file
+  let all = ''
+  for await (const part of text) all += part
+  return all
 }
 
 async function* readWhole(file: File): AsyncGenerator<Uint8Array> {

@@ -17,11 +17,12 @@ export async function acceptInput(
   paste: (input: string | File) => void,
   open = openFiles,
 ): Promise<void> {
-  if (typeof from === 'string' && looksLikeSchema(from)) return acceptSchema(from)
   const accept = (input: string | File): void => paste(typeof input === 'string' ? withLineFeeds(input) : input)
-  if (typeof from === 'string') return accept(from)
-  const { acceptFiles } = await loadCode(() => import('./accept-files.ts'), 'The file reader')
-  await acceptFiles(from, open, { accept, maxAsText: MAX_HEX_TEXT_BYTES })
+  if (typeof from !== 'string') {
+    const { acceptFiles } = await loadCode(() => import('./accept-files.ts'), 'The file reader')
+    await acceptFiles(from, open, { accept, maxAsText: MAX_HEX_TEXT_BYTES })
+  } else if (looksLikeSchema(from)) await acceptSchema(from)
+  else accept(from)
 }
 
 export async function acceptSchema(text: string): Promise<void> {

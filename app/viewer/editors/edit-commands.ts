@@ -54,7 +54,10 @@ export async function setNull(view: EditingView, { layout, row, path }: RowAddre
 
 /** Makes an edit that adds the row at `path`, and starts editing it. */
 export async function insert(view: EditingView, layout: Layout, edit: Edit, path: string): Promise<void> {
-  if (layout.subject.fixed) return say(READ_ONLY_NOTE)
+  if (layout.subject.fixed) {
+    say(READ_ONLY_NOTE)
+    return
+  }
   await apply(view, edit)
   if (editNewContent(view, path)) beginElement(view.document, path)
 }

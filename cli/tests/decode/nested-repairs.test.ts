@@ -17,7 +17,10 @@ it('names the missing field of an assignment, and leaves the exit status of a we
 
 it('names the tagged field that has a stale size', async () => {
   const response = '00000022 00000003 00 01 00000000 01 00 1f 02 00000003 0a 3132372e302e302e31 00007e93 00 00'
-  const { out, status } = await runWith(['decode', '--side', 'response', '--api', 'Produce', '--version', '10'], response)
+  const { out, status } = await runWith(
+    ['decode', '--side', 'response', '--api', 'Produce', '--version', '10'],
+    response,
+  )
   expect(status).toBe(1)
   expect(out).toContain('Cause: The tagged field NodeEndpoints has 21 bytes')
   expect(out).toContain('At 0x0010 write 15 instead of 1f')
