@@ -1,8 +1,10 @@
 /** Maps fields and topics to the nested formats that they hold. A field's format can depend on the fields before it. */
+import { concat } from '../bytes/byte-arrays.ts'
+import { int32At, uint16At } from '../bytes/numbers.ts'
 import { listRecordTypes } from '../catalog/record-types.ts'
 import { CONNECT_ASSIGNMENT, CONNECT_METADATA, MIRROR_TOPICS } from './framework-formats.ts'
 import type { NestedFormat, Surroundings } from './nested-format.ts'
-import { readsToEnd } from './row-helpers.ts'
+import { isPlainText, readsToEnd } from './row-helpers.ts'
 import { keyFormat, METADATA_RECORD, REMOTE_LOG_RECORD, schemaFormat } from './catalog-formats.ts'
 
 /** Fields whose values are remembered, because the format of later fields depends on them. */
@@ -26,6 +28,8 @@ export interface FieldFormat {
   readonly certain?: boolean
   /** Whether it is never opened by itself, but is offered to fill the field with. */
   readonly isOnlyOffered?: boolean
+  /** For one that is not `sure`: whether bytes that cannot be read to their end still show the format. */
+  readonly recognises?: (content: Uint8Array) => boolean
 }
 
 /** The nested formats of fields, by the field's path in its schema. Of several, the first that fits is opened. */
@@ -79,8 +83,22 @@ function groupFormats(byType: Readonly<Record<string, NestedFormat>>, around: Su
   if (typeof type === 'string' && !Object.hasOwn(byType, type))
     return Object.values(byType).map((format) => ({ format, sure: false, isOnlyOffered: true }))
   return Object.entries(byType).flatMap(([name, format]) =>
-    sure && name !== type ? [] : { format, sure, certain: sure },
+    sure && name !== type
+      ? []
+      : { format, sure, certain: sure, recognises: (bytes) => lacksOnlyUserData(format, bytes) },
   )
+}
+
+const NULL_BYTES = Uint8Array.of(0xff, 0xff, 0xff, 0xff)
+/** The version, the number of topics, and the length of the first name. */
+const FIRST_NAME_AT = 8
+
+/** Whether bytes name a topic, and end exactly where the UserData of a consumer's assignment begins. */
+function lacksOnlyUserData(format: NestedFormat, bytes: Uint8Array): boolean {
+  if (format.name !== 'ConsumerProtocolAssignment' || bytes.length <= FIRST_NAME_AT || bytes[0] !== 0) return false
+  const name = bytes.subarray(FIRST_NAME_AT, FIRST_NAME_AT + uint16At(bytes, FIRST_NAME_AT - 2))
+  const namesTopic = int32At(bytes, 2) > 0 && name.length > 0 && isPlainText(name)
+  return namesTopic && readsToEnd(format, concat([bytes, NULL_BYTES]))
 }
 
 /** The topic of KRaft's metadata log has this id in every cluster (Kafka class Uuid, METADATA_TOPIC_ID). */

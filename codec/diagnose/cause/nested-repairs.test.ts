@@ -57,6 +57,28 @@ describe('an assignment without UserData', () => {
     }),
   })
 
+  const withoutType = (value: Uint8Array, count = 1): SoundFrame => {
+    const v3 = { side: 'request', apiKey: 14, version: 3 } as const
+    const assignments = Array.from({ length: count }, (_, i) => ({ memberId: `m-${i}`, assignment: value }))
+    return { known: v3, bytes: encodeFrame({ ...v3, header: { clientId: 'c' }, body: { groupId: 'g', assignments } }) }
+  }
+
+  it.each([1, 3, 500])('is recognised by its topic in a version without ProtocolType: %i members', (count) => {
+    const { best } = expectRestored(
+      withoutType(assignment([0, 1]), count),
+      withoutType(assignment([0, 1], NULL), count),
+    )
+    expect(best.at.path).toBe('body.Assignments[0].Assignment.UserData')
+  })
+
+  it.each(['0000 00000000', '0000 00000001 0000 00000000', `0000 00000001 ${ORDERS} 0000`, '7b22 61223a31 7d0a 20'])(
+    'leaves %s opaque there',
+    (bytes) => {
+      const { bytes: frame, known: spec } = withoutType(hex(bytes))
+      expect(diagnose(frame, spec)).toMatchObject({ problems: [], explanations: [] })
+    },
+  )
+
   it('is named at the end of the value, and stays a warning', () => {
     const diagnosis = expectRestored(response(assignment([0, 1])), response(assignment([0, 1], NULL)))
     expect(diagnosis).toMatchObject({
