@@ -9,6 +9,7 @@ import {
   type FoundFrame,
   hexEncode,
   listApis,
+  nameOpenVersions,
   SIDES,
   smallestFrame,
   sourceLiteral,
@@ -81,3 +82,10 @@ it.each(someApis(listApis()))(
       }
   },
 )
+
+it.each([5, 6, 7])('leaves no version open if the name says v%i', async (version) => {
+  const bytes = exampleFrame(listApis()[0]!, 'response', version)
+  const { spec, candidates } = await find(`produceResponseV${version}`, hexEncode(bytes))
+  expect(spec).toMatchObject({ apiKey: 0, version })
+  expect(nameOpenVersions(bytes, spec, candidates)).toBeUndefined()
+})

@@ -128,13 +128,18 @@ export function preferHinted(
   loose: Candidate | undefined,
 ): Recognised | undefined {
   const hinted = named ?? loose
-  if (!hinted || sameSpec(alone.spec, hinted.spec)) return undefined
+  if (!hinted) return undefined
+  // The name settles which of the versions with these fields is meant.
+  const isOtherVersion = ({ spec }: Candidate): boolean =>
+    named !== undefined && !sameSpec(spec, named.spec) && sameSpec({ ...spec, version: named.spec.version }, named.spec)
+  const isOpen = !alone.sure && alone.candidates.some((one) => one.clean && isOtherVersion(one))
+  if (sameSpec(alone.spec, hinted.spec) && !isOpen) return undefined
   const isSameApi = alone.spec.apiKey === hinted.spec.apiKey
   // A body has no size or header that could prove another reading.
   const isDisproved = named
     ? alone.sure && !isSameApi && hasSize(named.spec)
     : (alone.sure && isSameApi) || isClearlyOther(alone, hinted)
   if (isDisproved) return undefined
-  const others = alone.candidates.filter(({ spec }) => !sameSpec(spec, hinted.spec))
+  const others = alone.candidates.filter((one) => !sameSpec(one.spec, hinted.spec) && !isOtherVersion(one))
   return { spec: hinted.spec, sure: false, candidates: [hinted, ...others] }
 }
