@@ -80,3 +80,19 @@ test.describe('with a finger', () => {
     }
   })
 })
+
+test('on a phone, the front page has its instruction above the figure, and the explanation below it', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 800 })
+  await page.goto('')
+  const figure = page.locator('.first-request')
+  await figure.getByText('"lab"').click()
+  const explanation = figure.locator('.is-below-figure')
+  await expect(explanation).toBeVisible()
+  const parts = [figure.getByText('Change the client id'), figure.getByRole('grid'), explanation]
+  const [instruction, fields, about] = await Promise.all(parts.map(async (part) => (await part.boundingBox())!))
+  expect(instruction!.y).toBeLessThan(fields!.y)
+  expect(about!.y).toBeGreaterThanOrEqual(fields!.y + fields!.height)
+  expect(about!.width).toBe((await figure.boundingBox())!.width)
+})
