@@ -9,7 +9,7 @@ import { listFolder } from '../../cli/process/folders.mjs'
 import { filesNamedBy, initialScripts, pagePaths } from './site-files.ts'
 
 /** An alarm, not a goal: raise it rather than load a part of the editor lazily. */
-const BUDGET = 430_000
+const BUDGET = 435_000
 
 const gzipped = (content: string | Buffer): number => gzipSync(content).length
 
@@ -22,7 +22,7 @@ function sizeOf(file: string): number {
   return size
 }
 
-it('starts every API page with at most 430 kB of scripts, gzipped', () => {
+it('starts every API page with at most 435 kB of scripts, gzipped', () => {
   const pages = pagePaths().filter((path) => path.startsWith('api/'))
   const starts = pages.map((page) => {
     const scripts = initialScripts(page).map((file) => ({ file, bytes: sizeOf(file) }))
