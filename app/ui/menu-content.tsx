@@ -47,8 +47,9 @@ export interface MenuSubject {
   readonly title: string
   readonly value: string
   readonly options: readonly (Pick<MenuItem, 'label' | 'isName'> & { readonly value: string })[]
-  /** Called with undefined when the menu opens or closes, so that it always begins with the default. */
-  readonly onChange: (value: string | undefined) => void
+  readonly onChange: (value: string) => void
+  /** Called when the menu opens or closes, for a choice that always begins with its default. */
+  readonly onReset?: () => void
 }
 
 interface MenuContentProps extends MenuLabels {
@@ -63,7 +64,7 @@ export function MenuContent({ groups, subject, align = 'end', ...labels }: MenuC
   const button = useRef<HTMLButtonElement>(null)
   return (
     // Not modal: the modal kind writes a style element, which the page's security policy refuses.
-    <Dropdown.Root defaultOpen modal={false} onOpenChange={() => subject?.onChange(undefined)}>
+    <Dropdown.Root defaultOpen modal={false} onOpenChange={subject?.onReset}>
       <Dropdown.Trigger ref={button} {...menuButtonProps(labels)} />
       <Popup groups={groups} align={align} returnFocus={() => button.current?.focus()}>
         {subject && (

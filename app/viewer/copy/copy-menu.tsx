@@ -31,7 +31,8 @@ export function CopyMenu({ parts, first, ...labels }: CopyMenuProps) {
     label: labelWithSize(one),
     isName: one.kind === 'selection' && one.part?.name !== '',
   }))
-  const subject = options.length > 1 ? { title: 'What to copy', value, options, onChange } : undefined
+  const onReset = (): void => onChange(undefined)
+  const subject = options.length > 1 ? { title: 'What to copy', value, options, onChange, onReset } : undefined
   return (
     <MenuContent {...labels} groups={listCopyItems(parts.find(({ id }) => id === value) ?? first)} subject={subject} />
   )
