@@ -55,6 +55,9 @@ export interface LinkParts {
 /** The limit for both the `open` and the `as` parameters of a link. It is more than anybody chooses by hand. */
 export const MAX_LINKED_NODES = 100
 
+/** The name of a parameter in a link to pasted frames. The second frame's has a 2. */
+export const nameForFrame = (index: number, name: string): string => (index === 0 ? name : `${name}${index + 1}`)
+
 /** Percent-encodes a query value, but leaves brackets and colons readable. */
 const queryText = (text: string): string =>
   encodeURIComponent(text).replaceAll('%5B', '[').replaceAll('%5D', ']').replaceAll('%3A', ':')

@@ -3,13 +3,12 @@
  * say, under the names of `?embed`: a frame's spec, `as` and `open`, with a 2 after each name for the second frame. `frame`
  * is the number of the frame that is shown, and `at` its selected field.
  */
-import { bareSpec, type Format, type FrameSpec, sameBytes, SIDES } from '../../../codec/index.ts'
+import { bareSpec, sameBytes } from '../../../codec/index.ts'
 import type { DocumentState } from '../../document/byte-document.ts'
 import { linkedRows } from '../../document/opened-rows.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
-import type { Formats } from '../../document/source.ts'
 import { bytesHref } from '../../viewer/copy/copy-forms.ts'
-import { MAX_LINKED_NODES } from './link.ts'
+import { nameForFrame } from './link.ts'
 import { isWholeFrame } from './open-exchange.ts'
 
 export interface LinkedView {
@@ -19,17 +18,7 @@ export interface LinkedView {
   readonly showsFields?: boolean | undefined
 }
 
-/** How a link reads one frame. What its spec leaves out is detected. */
-export interface LinkedReading {
-  readonly spec: Partial<FrameSpec>
-  readonly formats: Formats
-  /** The paths of the compressed rows that are open. */
-  readonly open: readonly string[]
-}
-
 type Parameter = [name: string, value: string]
-
-const nameFor = (index: number, name: string): string => (index === 0 ? name : `${name}${index + 1}`)
 
 export const specParameters = ({ spec }: DocumentState): Parameter[] =>
   Object.entries(bareSpec(spec)).map(([name, value]) => [name, String(value)])
@@ -44,7 +33,8 @@ export function pasteHref(frames: readonly DocumentState[], view: LinkedView, sh
   const query = new URLSearchParams()
   for (const [index, frame] of frames.entries()) {
     const spec = followsFromHeader(frame, frames[0]!) ? [] : specParameters(frame)
-    for (const [name, value] of [...spec, ...nestedParameters(frame, at)]) query.append(nameFor(index, name), value)
+    for (const [name, value] of [...spec, ...nestedParameters(frame, at)])
+      query.append(nameForFrame(index, name), value)
   }
   if (frames.length > 1 && current !== undefined) query.set('frame', String(current + 1))
   if (at) query.set('at', at)
@@ -61,25 +51,4 @@ function followsFromHeader(frame: DocumentState, request: DocumentState): boolea
   const header = new DataView(request.bytes.buffer, request.bytes.byteOffset)
   if (frame.spec.apiKey !== header.getInt16(4) || frame.spec.version !== header.getInt16(6)) return false
   return frame === request || sameBytes(frame.bytes.subarray(4, 8), request.bytes.subarray(8, 12))
-}
-
-export function parseReading(query: URLSearchParams, index = 0): LinkedReading {
-  const getAll = (name: string): string[] => query.getAll(nameFor(index, name)).slice(0, MAX_LINKED_NODES)
-  const side = SIDES.find((known) => known === getAll('side')[0])
-  const [format] = getAll('format') as Format[]
-  const numbers = (['apiKey', 'version', 'headerVersion', 'sizeWidth'] as const).flatMap((name) => {
-    const [text = ''] = getAll(name)
-    return /^\d{1,5}$/.test(text) ? [[name, Number(text)] as const] : []
-  })
-  return {
-    spec: { ...(format !== undefined && { format }), ...(side && { side }), ...Object.fromEntries(numbers) },
-    formats: new Map(getAll('as').map(splitLast)),
-    open: getAll('open'),
-  }
-}
-
-/** Splits `PATH~FORMAT` at its last tilde. */
-function splitLast(chosen: string): readonly [path: string, format: string] {
-  const at = chosen.lastIndexOf('~')
-  return [chosen.slice(0, Math.max(0, at)), chosen.slice(at + 1)]
 }

@@ -1,7 +1,7 @@
 /** Finds the frame of an embed whose URL carries plain hex or base64. */
 import { findFrames, formatInputProblem, isInputProblem } from '../../../codec/index.ts'
 import type { DocumentSource } from '../../document/source.ts'
-import { parseReading } from '../../features/share/paste-link.ts'
+import { parseReading } from '../../features/share/linked-reading.ts'
 import type { BytesInUrl } from '../../routing/bytes-in-url.ts'
 import { namedSpec } from '../../workers/engine.ts'
 
