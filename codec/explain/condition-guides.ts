@@ -1,13 +1,14 @@
-/** What the messages without an error code mean, and their usual causes. */
+/** What the messages mean that have no error code, or one that misleads, and their usual causes. */
 import { hexEncode } from '../bytes/hex.ts'
-import { API, vendorOfKey } from '../catalog/api-keys.ts'
+import { API, ERROR, vendorOfKey } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { ErrorGuide } from '../catalog/errors/error-guide.ts'
 import { describeFalseSize, describeRejection } from '../input/format-input.ts'
 import { DECODING_GUIDES } from './decoding-guides.ts'
 import type { PlainCondition, Subject } from './find-conditions.ts'
 
-export type ConditionGuide = Pick<ErrorGuide, 'name' | 'meaning' | 'routine' | 'causes'>
+export type ConditionGuide = Pick<ErrorGuide, 'name' | 'meaning' | 'routine' | 'causes'> &
+  Partial<Pick<ErrorGuide, 'code' | 'api'>>
 type Cause = ErrorGuide['causes'][number]
 
 const SECURITY_MISMATCH: Cause = {
@@ -131,6 +132,29 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
       {
         title: 'The cluster has too few brokers to create __consumer_offsets',
         settings: ['offsets.topic.replication.factor'],
+      },
+    ],
+  },
+  'unverified-transaction': {
+    name: 'NOT_ENOUGH_REPLICAS',
+    code: ERROR.NOT_ENOUGH_REPLICAS,
+    api: 'Produce',
+    routine: 'often-routine',
+    meaning:
+      'The transaction coordinator did not confirm this transaction to the partition’s leader. No replica need be missing: the leader responds with this code only because every producer retries it. Nothing was written. The underlying error arose between the two brokers.',
+    causes: [
+      {
+        title: 'The coordinator’s broker is down, or the leader cannot reach it',
+        detail: 'The underlying error is then NETWORK_EXCEPTION. Check that broker.',
+      },
+      {
+        title: 'The coordinator has moved, or is still loading',
+        detail:
+          'This gives NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE or COORDINATOR_LOAD_IN_PROGRESS, as in a restart.',
+      },
+      {
+        title: 'The previous transaction is still ending',
+        detail: 'This gives CONCURRENT_TRANSACTIONS, and soon passes.',
       },
     ],
   },

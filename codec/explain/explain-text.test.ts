@@ -246,3 +246,39 @@ it.each(['CONCURRENT_TRANSACTIONS', 'INVALID_PRODUCER_ID_MAPPING', 'OPERATION_NO
     expect(`${version} ${path}`).toMatch(/^3 body\.ResultsByTopicV3AndBelow/)
   },
 )
+
+describe('a transaction that the leader could not verify', () => {
+  const MESSAGE = 'Unable to verify the partition has been added to the transaction. Underlying error:'
+  const logged = (underlying: string): string =>
+    `${JAVA}Got error produce response with correlation id 9 on topic-partition sales-0, retrying (9 attempts left). Error: NOT_ENOUGH_REPLICAS. Error Message: ${MESSAGE} ${underlying}`
+  const UNDERLYING = ['NETWORK_EXCEPTION', 'NOT_COORDINATOR', 'COORDINATOR_LOAD_IN_PROGRESS', 'CONCURRENT_TRANSACTIONS']
+
+  it.each([
+    ...UNDERLYING.map(logged),
+    `org.apache.kafka.common.errors.NotEnoughReplicasException: ${MESSAGE} COORDINATOR_NOT_AVAILABLE`,
+    `[Error 19] NotEnoughReplicasError: ${MESSAGE} NETWORK_EXCEPTION`,
+    `${MESSAGE} NETWORK_EXCEPTION`,
+    logged('NETWORK_EXCEPTION').replace(/(Message:|error:) /g, '$1\r\n'),
+  ])('is one answer about the coordinator in %s', (text) => {
+    const { answers } = explainText(text)!
+    expect(answers).toMatchObject([{ code: 19, condition: 'unverified-transaction', place: { api: 'Produce' } }])
+    expect(answers[0]!.meaning).toMatch(/^The transaction coordinator/)
+    expect(JSON.stringify(answers)).not.toContain('min.insync.replicas')
+  })
+
+  it.each([1, 3, 500])('is one answer for %i retries', (count) => {
+    const lines = Array.from({ length: count }, (_, i) => logged(UNDERLYING[i % UNDERLYING.length]!))
+    expect(explainText(lines.join('\n'))!.answers).toMatchObject([{ count }])
+  })
+
+  it('leaves both codes alone in other lines', () => {
+    const { answers } = explainText(
+      `${JAVA}NOT_ENOUGH_REPLICAS\n${logged('NOT_COORDINATOR')}\n${JAVA}NETWORK_EXCEPTION`,
+    )!
+    expect(answers.map(({ code, condition }) => [code, condition])).toEqual([
+      [19, null],
+      [19, 'unverified-transaction'],
+      [13, null],
+    ])
+  })
+})

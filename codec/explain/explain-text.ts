@@ -26,7 +26,7 @@ export interface ErrorPlace {
 }
 
 export interface ErrorAnswer extends Pick<ErrorGuide, 'name' | 'meaning' | 'routine'>, Omit<FoundError, 'lineText'> {
-  /** One of the two is null. */
+  /** One of the two is null, unless a message changes the meaning of its code. */
   readonly code: number | null
   readonly condition: Condition | null
   readonly causes: readonly AnswerCause[]
