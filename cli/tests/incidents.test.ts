@@ -26,6 +26,14 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
     'warning consumer-stalled',
     /^loyalty stopped fetching customers-0 at 23\.4 s.* committed offset .* is 27\./,
   ],
+  'below-minimum': [
+    'warning high-watermark-stalled',
+    /^Consumers could not get \d+ records .* levels-0 stood at 30 .* chart and siren waited .* min\.insync\.replicas/,
+  ],
+  'below-minimum-outage': [
+    'warning broker-down',
+    /^Broker 3 .* could not get \d+ records acknowledged to gauge .* flows-0 stood .* min\.insync\.replicas/,
+  ],
   'blocked-loop': ['error session-timed-out', /^thumbnailer-b was removed .* 3 times.* session timeout of 6\.0 s/],
   'broker-frozen': ['warning slow-broker', /^Broker 2 stalled for 4\.8 s/],
   'broker-killed': [
@@ -59,6 +67,7 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   'consumer-lag': ['warning consumer-lag', /^click-sink falls behind on clicks: its lag grew from 350 to 2,180/],
   'consumer-lag-go': ['warning consumer-lag', /^kgo falls behind .* It reads 10 records a second/],
   'consumer-lag-java': ['warning consumer-lag', /^scan-sink falls behind on scans/],
+  'coordinator-dies': ['warning broker-down', /^(?!.*replicas)Broker 2 .* It was the transaction coordinator/],
   'dead-consumer': [
     'warning consumer-stalled',
     /^analytics stopped fetching clicks-0, .* by 26\.5 s.* 514 offsets are waiting/,
@@ -116,6 +125,10 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   'storm-metadata': ['warning request-storm', /^tracker sent \d+ Metadata requests.* Metadata\.RefreshFrequency/],
   'timestamp-unit': ['error error-response', /^gateway .* causes: the timestamp is not in milliseconds/],
   'topic-recreated': ['warning topic-deleted', /^terraform deleted stock at 14\.6 s.* exists again/],
+  'watermark-stands': [
+    'warning high-watermark-stalled',
+    /^Consumers could not get 96 records .* stood at 33 .* alarm and dashboard waited .* min\.insync\.replicas/,
+  ],
   'zombie-producer': [
     'error producer-fenced',
     /^ledger-old was fenced by ledger-new, which took the transactional id ledger-tx/,

@@ -25,6 +25,7 @@ export const FINDING_CODES = [
   'duplicate-records',
   'slow-broker',
   'slow-replication',
+  'high-watermark-stalled',
   'slow-request',
   'no-response',
   'producer-fenced',

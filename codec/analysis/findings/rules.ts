@@ -49,6 +49,7 @@ import { consumerStalled } from './rules/stalls.ts'
 import { tlsFailed } from './rules/tls.ts'
 import { topicDeleted } from './rules/topics.ts'
 import { noResponse, slowBroker, slowRequest } from './rules/waits.ts'
+import { highWatermarkStalled } from './rules/watermarks.ts'
 
 export const FINDING_RULES: Readonly<Record<FindingCode, FindingRule>> = {
   'broker-down': brokerDown,
@@ -71,6 +72,7 @@ export const FINDING_RULES: Readonly<Record<FindingCode, FindingRule>> = {
   'duplicate-records': duplicateRecords,
   'slow-broker': slowBroker,
   'slow-replication': slowReplication,
+  'high-watermark-stalled': highWatermarkStalled,
   'slow-request': slowRequest,
   'no-response': noResponse,
   'producer-fenced': producerFenced,

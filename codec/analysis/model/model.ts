@@ -5,6 +5,7 @@
  *     frame --FactReader--> facts and rows --+--> parties, brokers     who talks to whom
  *                                            +--> partitions           leaders and offsets
  *                                            +--> writes, reads        batches, positions and commits
+ *                                            +--> standstills          writes that consumers cannot get
  *                                            +--> groups, rounds, transactions
  *                                            +--> activities               what each client waits for
  *                                            +--> failures, waits      what went wrong, and for how long
@@ -36,6 +37,7 @@ import { Proxies } from './proxies.ts'
 import { Reads } from './reads.ts'
 import { Retries, type RetryCause } from './retries.ts'
 import type { RequestSummary, SeenFrame } from './seen-frame.ts'
+import { Standstills } from './standstills.ts'
 import { StateHistory } from './state-history.ts'
 import { Transactions } from './transactions.ts'
 import { Waits } from './waits.ts'
@@ -62,6 +64,8 @@ export class ClusterModel {
   readonly rounds = new Rounds()
   /** @internal */
   readonly activities: Activities
+  /** @internal */
+  readonly standstills: Standstills
   /** If the latest request is a retry: how the previous attempt ended. */
   retryCause: RetryCause | undefined
   /** Only where history is kept. */
@@ -79,6 +83,7 @@ export class ClusterModel {
     this.partitions = new Partitions(this.reader, this.brokers)
     this.writes = new Writes(this.partitions)
     this.reads = new Reads(this.partitions, this.writes)
+    this.standstills = new Standstills(this.brokers, this.reads)
     this.failures = new Failures(this.partitions, this.topics)
     this.waits = new Waits(list, this.parties, (request) => this.#pendingRequests.get(request))
     this.activities = new Activities(this.partitions, this.topics)
@@ -182,13 +187,19 @@ export class ClusterModel {
     if (!this.#followsAll) return
     this.failures.takeResponse(frame)
     if (apiKey === API.OffsetCommit) this.groups.takeCommit(frame)
-    if (apiKey === API.Fetch) this.reads.takeFetchResponse(frame)
+    if (apiKey === API.Fetch) this.#handleFetchResponse(frame)
+    else if (apiKey === API.Produce) this.standstills.takeProduceResponse(frame)
     else if (apiKey === API.ShareFetch) this.reads.takeBatches(frame)
     else if (apiKey === API.OffsetCommit || apiKey === API.TxnOffsetCommit) this.reads.takeCommit(frame)
     else if (apiKey === API.OffsetFetch) this.reads.takeOffsetFetch(frame)
     else if (apiKey === API.EndTxn || apiKey === API.InitProducerId) this.reads.takeTransactionEnd(frame)
     else if (apiKey === API.OffsetForLeaderEpoch) this.writes.truncations.takeEpochEnds(frame)
     else if (traitsOf(apiKey).groupProtocol) this.#handleGroupResponse(frame)
+  }
+
+  #handleFetchResponse(frame: SeenFrame): void {
+    this.reads.takeFetchResponse(frame)
+    this.standstills.takeFetchResponse(frame)
   }
 
   #handleGroupResponse(frame: SeenFrame): void {

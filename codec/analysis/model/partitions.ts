@@ -14,6 +14,7 @@ import type { SeenFrame } from './seen-frame.ts'
 import { Shortages } from './shortages.ts'
 import { type TopicEnd, TopicEnds } from './topic-ends.ts'
 import type { Acknowledged } from './truncations.ts'
+import { Coordinators } from './verification.ts'
 
 export interface Topic {
   /** Its number in the `FactReader`, as in `PartitionRow.topic`. */
@@ -58,6 +59,8 @@ export class Partition {
   writeCount = 0
   /** The first Produce request. */
   firstWrite: FieldRef | undefined
+  /** @internal The latest one; -1 without any. */
+  lastWrite = -1
   /** When a Produce or Fetch has last succeeded, and the node that has since refused to lead it. */
   lastUsed = -Infinity
   resigned: number | undefined
@@ -138,7 +141,9 @@ export class Partitions {
   /** The changes that the latest response announced. */
   announced: LeaderChange[] = []
   /** @internal */
-  readonly shortages = new Shortages()
+  readonly shortages: Shortages
+  /** @internal */
+  readonly coordinators: Coordinators
   readonly #ends = new TopicEnds()
   /** @internal */
   readonly topicEnds: readonly TopicEnd[] = this.#ends.all
@@ -153,6 +158,8 @@ export class Partitions {
     private readonly reader: FactReader,
     private readonly brokers: Brokers,
   ) {
+    this.coordinators = new Coordinators(brokers)
+    this.shortages = new Shortages(this.coordinators)
     reader.onNamed = (topic, previous, id) => this.#handleTopicName(topic, previous, id)
   }
 
@@ -196,6 +203,7 @@ export class Partitions {
     if (apiKey === API.Metadata && this.#ends.isAnyGone) this.#handleReturns(frame)
     if (apiKey === API.Metadata) this.#handleUnknownTopics(frame)
     this.#ends.dateRenewals(frame.index)
+    this.coordinators.takeResponse(frame)
     if (apiKey === API.DeleteTopics && asked) this.#handleDeletion(frame, asked.facts.topics)
     for (let i = 0; i < details.rows.length; i++) {
       const row = details.rows[i]!
@@ -344,6 +352,7 @@ export class Partitions {
     partition.writeCount += named.writeCount
     partition.stored += named.stored
     partition.firstWrite ??= named.firstWrite
+    partition.lastWrite = Math.max(partition.lastWrite, named.lastWrite)
     partition.acknowledged ??= named.acknowledged
     for (const [group, progress] of named.groups ?? [])
       if (!partition.groups?.has(group)) (partition.groups ??= new Map()).set(group, progress)

@@ -1,10 +1,12 @@
 /** How a consumer's position moves from one fetch to the next: on, back, or over records. `reads.ts` calls it. */
 import { ERROR } from '../../catalog/api-keys.ts'
 import { pushBounded } from '../../conversation/bounded-collections.ts'
-import type { FrameIndex } from '../../conversation/units.ts'
+import type { FrameIndex, Micros } from '../../conversation/units.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
 import type { FieldRef } from './observed.ts'
-import type { HeldBack, OffsetSkip, Reader, ReadStart } from './readers.ts'
+import type { Client } from './parties.ts'
+import type { Partition } from './partitions.ts'
+import { GroupProgress, type HeldBack, type OffsetSkip, Reader, readersOf, type ReadStart } from './readers.ts'
 import { Samples } from './samples.ts'
 import type { SeenFrame } from './seen-frame.ts'
 
@@ -17,6 +19,32 @@ export interface Cursor {
   /** The request that has last named the partition, until its response comes. */
   awaited: FrameIndex
   heldBack: HeldBack | undefined
+  /** As last seen on this connection, or -1; and the response, its time and the row that had it. */
+  highWatermark: number
+  shownIn: FrameIndex
+  shownAt: Micros
+  shownPlace: number
+}
+
+export function newCursor(client: Client, partition: Partition): Cursor {
+  const readers = readersOf(partition, client)
+  if (readers.length === 0) readers.push(new Reader(client, partition, new GroupProgress(undefined)))
+  return {
+    reader: readers.at(-1)!,
+    offset: -1,
+    delivered: -1,
+    awaited: -1,
+    heldBack: undefined,
+    highWatermark: -1,
+    shownIn: -1,
+    shownAt: 0,
+    shownPlace: 0,
+  }
+}
+
+export function keepLongest({ reader, heldBack }: Cursor): void {
+  const { start = 0, end = -1 } = reader.heldBack ?? {}
+  if (heldBack && heldBack.end - heldBack.start > end - start) reader.heldBack = heldBack
 }
 
 const MAX_SKIPS = 20
@@ -74,6 +102,10 @@ export function noteOutcome(frame: SeenFrame, cursor: Cursor, row: PartitionRow,
   const { reader, offset } = cursor
   const { fetching } = reader
   fetching.hasFailed = row.error !== 0
+  cursor.highWatermark = row.error === 0 ? row.highWatermark : -1
+  cursor.shownIn = frame.index
+  cursor.shownAt = frame.time
+  cursor.shownPlace = row.place
   if (row.error === ERROR.OFFSET_OUT_OF_RANGE) reader.outOfRange = offset
   // It can go on at a broker outside the capture.
   else if (row.error !== 0) cursor.delivered = reader.progress.delivered = -1

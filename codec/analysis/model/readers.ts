@@ -182,6 +182,8 @@ class Fetching {
   /** The connections on which it has fetched. */
   connections = 0
   earlyCommit: EarlyCommit | undefined
+  /** The high watermark of its latest `Standstill`; -1 without one. */
+  stalledAt = -1
   /** Its latest starts at the last record that was received before, because the final commit had that record's offset. */
   overlaps: Rewind[] | undefined
 }
@@ -211,4 +213,16 @@ export class Reader {
     public partition: Partition,
     public progress: GroupProgress,
   ) {}
+}
+
+/** The offset up to which the reader can read, if known. */
+export function readableEnd({ partition, isReadCommitted, fetching }: Reader): number | undefined {
+  if (isReadCommitted) return partition.lastStableOffset.value
+  return fetching.stalledAt === partition.highWatermark.value ? fetching.stalledAt : partition.logEndOffset.value
+}
+
+export function readersOf(partition: Partition, client: Client): Reader[] {
+  const all = (partition.readers ??= new Map<Client, Reader[]>())
+  if (!all.has(client)) all.set(client, [])
+  return all.get(client)!
 }

@@ -9,7 +9,7 @@ import { Lags } from './lags.ts'
 import { Observed } from './observed.ts'
 import type { Client, Session } from './parties.ts'
 import type { Partition, Partitions } from './partitions.ts'
-import { type FetchRun, GroupProgress, Reader } from './readers.ts'
+import { type FetchRun, GroupProgress, readableEnd, Reader, readersOf } from './readers.ts'
 import { Samples } from './samples.ts'
 import type { SeenFrame } from './seen-frame.ts'
 import { UnnamedPartitions } from './unnamed-partitions.ts'
@@ -22,6 +22,8 @@ import {
   type Cursor,
   describeStart,
   fieldOf,
+  keepLongest,
+  newCursor,
   noteDelivery,
   noteOutcome,
 } from './positions.ts'
@@ -108,9 +110,29 @@ export class Reads {
     // What a truncated response has delivered is unknown.
     if (isWhole) fetcher.lastResponse = frame.request
     else for (const cursor of fetcher.cursors.values()) cursor.delivered = cursor.reader.progress.delivered = -1
+    if (!frame.list.isComplete(frame.index)) for (const cursor of fetcher.cursors.values()) cursor.highWatermark = -1
     if (frame.details.sessionId === 0) return
     for (const { heldBack } of fetcher.heldBack) heldBack!.end = frame.time
     for (const cursor of fetcher.heldBack) keepLongest(cursor)
+  }
+
+  /**
+   * The cursors that this Fetch response has left waiting at their high watermark.
+   * @internal
+   */
+  *listWaiting({ session, facts, details, index, asked }: SeenFrame): Generator<Cursor> {
+    const fetcher = this.#fetchers.get(session)
+    if (!fetcher || !asked) return
+    // A response that is throttled or fails as a whole omits every partition.
+    const omitsOnlyUnchanged =
+      details.sessionId !== 0 && facts.throttle === 0 && (facts.errors.length === 0 || details.rows.length > 0)
+    for (const cursor of fetcher.cursors.values()) {
+      const isFetched = cursor.reader.fetching.run === fetcher.run && cursor.awaited >= fetcher.knownFrom
+      const isCurrent = cursor.shownIn === index || omitsOnlyUnchanged
+      // After an election, the high watermark can be behind what the old leader has delivered.
+      const hasReachedIt = cursor.highWatermark >= 0 && cursor.offset >= cursor.highWatermark
+      if (isFetched && isCurrent && hasReachedIt) yield cursor
+    }
   }
 
   /** Batches of a ShareFetch response or a log file. */
@@ -350,30 +372,8 @@ function followTransaction(partition: Partition, batch: BatchCursor, frame: numb
   else if (!open.has(producerId)) open.set(producerId, { producerId, producerEpoch, firstOffset, frame, timestamp })
 }
 
-/** The offset up to which the reader can read, if known. */
-function readableEnd({ partition, isReadCommitted }: Reader): number | undefined {
-  return isReadCommitted ? partition.lastStableOffset.value : partition.logEndOffset.value
-}
-
-function readersOf(partition: Partition, client: Client): Reader[] {
-  const all = (partition.readers ??= new Map<Client, Reader[]>())
-  if (!all.has(client)) all.set(client, [])
-  return all.get(client)!
-}
-
 function progressOf(partition: Partition, group: string): GroupProgress {
   const all = (partition.groups ??= new Map<string, GroupProgress>())
   if (!all.has(group)) all.set(group, new GroupProgress(group))
   return all.get(group)!
-}
-
-function newCursor(client: Client, partition: Partition): Cursor {
-  const readers = readersOf(partition, client)
-  if (readers.length === 0) readers.push(new Reader(client, partition, new GroupProgress(undefined)))
-  return { reader: readers.at(-1)!, offset: -1, delivered: -1, awaited: -1, heldBack: undefined }
-}
-
-function keepLongest({ reader, heldBack }: Cursor): void {
-  const { start = 0, end = -1 } = reader.heldBack ?? {}
-  if (heldBack && heldBack.end - heldBack.start > end - start) reader.heldBack = heldBack
 }

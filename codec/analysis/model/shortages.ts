@@ -6,12 +6,14 @@ import { isReplicaShortage } from '../usual-errors.ts'
 import type { FieldRef } from './observed.ts'
 import type { Partition } from './partitions.ts'
 import type { SeenFrame } from './seen-frame.ts'
-import { isUnverified } from './verification.ts'
+import { type Coordinators, isUnverified } from './verification.ts'
 
 /** Refers to the first response that refused a write. */
 export interface Shortage extends FieldRef {
   readonly partition: Partition
   readonly time: Micros
+  /** Set if the refusal can also mean that the leader could not reach this transaction coordinator. */
+  readonly coordinator: number | undefined
 }
 
 /** Writes with acks=1 succeed during a shortage, so it has ended only if the refusals also pause. */
@@ -23,14 +25,20 @@ export const hasAcceptedSince = ({ acknowledged }: Partition, time: Micros): boo
 export class Shortages {
   /** In the order of time. */
   readonly all: Shortage[] = []
-  readonly #lastRefusals = new WeakMap<Partition, Micros>()
+  /** By partition and `Shortage.coordinator`. */
+  readonly #lastRefusals = new WeakMap<Partition, Map<number | undefined, Micros>>()
+
+  constructor(private readonly coordinators: Coordinators) {}
 
   takeRow(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
     if (!isReplicaShortage(row.error) || isUnverified(frame, row)) return
     const { index, time } = frame
-    const last = this.#lastRefusals.get(partition)
+    const coordinator = this.coordinators.behind(frame, row.error)
+    const refusals = this.#lastRefusals.get(partition) ?? new Map<number | undefined, Micros>()
+    const last = refusals.get(coordinator)
     const isNew = last === undefined || (hasAcceptedSince(partition, last) && time - last > MIN_RECOVERY_MICROS)
-    if (isNew) pushBounded(this.all, { partition, time, frame: index, field: 'ErrorCode', place: row.place })
-    this.#lastRefusals.set(partition, time)
+    if (isNew)
+      pushBounded(this.all, { partition, time, coordinator, frame: index, field: 'ErrorCode', place: row.place })
+    this.#lastRefusals.set(partition, refusals.set(coordinator, time))
   }
 }

@@ -113,6 +113,7 @@ export class Writes {
       const partition = this.partitions.of(row)
       partition.produced += row.records
       partition.writeCount++
+      partition.lastWrite = frame.index
       if (!this.#batches.open(frame.bytes, row.start, row.end).next()) continue
       partition.firstWrite ??= { frame: frame.index, field: 'Records', place: row.place }
       const write = this.#describe(frame, partition, row)

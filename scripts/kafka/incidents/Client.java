@@ -20,7 +20,7 @@ public class Client {
   public static void main(String[] args) throws Exception {
     for (var i = 1; i < args.length; i++) {
       var pair = args[i].split("=", 2);
-      if (pair[0].contains(".")) config.put(pair[0], pair[1]);
+      if (pair[0].contains(".") || pair[0].equals("acks")) config.put(pair[0], pair[1]);
       else options.put(pair[0], pair[1]);
     }
     topic = options.get("topic");

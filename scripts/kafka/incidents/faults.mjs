@@ -177,7 +177,34 @@ const during =
 
 const kill = (broker) => (cluster) => cluster.signal(broker, 'SIGKILL').then(() => sleep(17_000))
 
+/** The topic has a minimum of two, and replicas on brokers 1 and 3. Its producer has acks=1, and one consumer starts at the end. */
+async function belowMinimum({ cluster, start, record }, topics, { before, meanwhile }) {
+  const [topic] = topics
+  await cluster.createTopic(topic, [[1, 3]], { 'min.insync.replicas': '2' })
+  await cluster.fill(topic, 30)
+  await before()
+  const brokers = `127.0.0.1:${cluster.ports('CLIENT')[0]}`
+  const consumer = (client, reset) =>
+    start('java', 'consume', { brokers, client, topic: topics.join(), group: client, 'auto.offset.reset': reset })
+  await record(async () => {
+    await ready(
+      start('java', 'produce', { brokers, client: 'gauge', topic, acks: 1 }),
+      consumer('chart', 'earliest'),
+      consumer('siren', 'latest'),
+    )
+    await meanwhile?.()
+    await sleep(20_000)
+  })
+}
+
 export const BROKER_FAULTS = {
+  'below-minimum': (scene) => belowMinimum(scene, ['levels'], { before: () => scene.cluster.signal(3, 'SIGTERM') }),
+  // Clients notice the loss of a broker only if they use it, so it leads a second topic.
+  'below-minimum-outage': (scene) =>
+    belowMinimum(scene, ['flows', 'valves'], {
+      before: () => scene.cluster.createTopic('valves', [[3, 1, 2]]),
+      meanwhile: () => sleep(3000).then(() => scene.cluster.signal(3, 'SIGKILL')),
+    }),
   // Shorter than broker.session.timeout.ms, so no leader moves.
   'broker-frozen': during(['java', 'java'], 'bookings', async (cluster) => {
     await cluster.signal(2, 'SIGSTOP')

@@ -1,18 +1,16 @@
 /** Brokers that are down, and what that does to their clients. */
 import { groupBy, maxBy, unique } from '../../../bytes/lists.ts'
-import { API, apiName } from '../../../catalog/api-keys.ts'
+import { API } from '../../../catalog/api-keys.ts'
 import { capitalise, formatCount, formatDuration, formatNames } from '../../../bytes/quantities.ts'
 import type { Micros } from '../../../conversation/units.ts'
-import { traitsOf } from '../../api-traits.ts'
 import type { Drop } from '../../model/brokers.ts'
 import type { ClusterModel } from '../../model/model.ts'
 import { findOutages, isLeaderUnconfirmed, MAX_SHUTDOWN_MICROS, type Outage } from '../../model/outages.ts'
 import type { Session } from '../../model/parties.ts'
 import { type LeaderChange, NO_LEADER, type Partition } from '../../model/partitions.ts'
-import type { Shortage } from '../../model/shortages.ts'
 import type { Wait } from '../../model/waits.ts'
 import { hasCode } from '../codes.ts'
-import { type Claim, type Claims, closeOf, inFrame, MAX_STEPS, openingOf, sentences, step } from '../evidence.ts'
+import { type Claim, type Claims, closeOf, inFrame, openingOf, sentences, step } from '../evidence.ts'
 import { positionOf, type RuleResult, type ScopedFinding } from '../finding.ts'
 import { lostLeaderOf } from './leaders.ts'
 import {
@@ -21,29 +19,29 @@ import {
   formatPartitions,
   formatTime,
   isBrokerSymptom,
-  isShortageEffect,
   isWithinMargin,
   lengthOf,
   LONG_DELAY_MICROS,
   mayDependOn,
   needsLongWait,
 } from '../rule.ts'
-import { proveWait } from './wait-evidence.ts'
+import {
+  type Absence,
+  describeHarm,
+  describeStall,
+  findHarm,
+  type HarmToWrites,
+  isHarm,
+  spanWithStall,
+} from './outage-harm.ts'
+import { BROKER_SESSION_MICROS } from './refusals.ts'
 import type { Sight } from '../../model/sight.ts'
 import { OwnMoves } from './leader-moves.ts'
 
 const CHECK_BROKER = "Check the broker's log and its host."
 const START_BROKER = 'Start the broker again. With more replicas, another broker could take over.'
 
-/** What the other brokers' clients notice of one that is gone. */
-interface Harm {
-  /** The longest wait for it as a follower. */
-  readonly stall: Wait | undefined
-  /** Of the partitions with a replica on it. */
-  readonly short: readonly Shortage[]
-}
-
-interface JudgedOutage extends Harm {
+interface JudgedOutage extends Absence {
   readonly outage: Outage
   readonly isLong: boolean
   /** Whether partitions were left without a working leader. */
@@ -55,12 +53,10 @@ interface JudgedOutage extends Harm {
 }
 
 /** A broker that Metadata dropped, while the capture has no connection to it that would show why. */
-interface Delisting extends Harm {
+interface Delisting extends Absence {
   readonly node: number
   readonly drop: Drop
   readonly time: Micros
-  readonly start: Micros
-  readonly end: Micros | undefined
   readonly moved: readonly LeaderChange[]
   /** The changes that left its partitions without a leader. */
   readonly losses: readonly LeaderChange[]
@@ -74,9 +70,10 @@ export const brokerDown: FindingRule = ({ model }) => ({
     const delistings = [...model.brokers.listings]
       .flatMap(([node, { drops }]) => drops.flatMap((drop) => judgeDelisting(model, node, drop, waits) ?? []))
       .filter((one) => !outages.some((outage) => isSameAbsence(outage, one)))
+    const harms = findHarm(model, sight, [...judged, ...delistings])
     return [
-      ...judged.map((one) => describeOutage(model, one, new OwnMoves(model, one.outage, outages))),
-      ...delistings.map((one) => describeDelisting(model, one)),
+      ...judged.map((one) => describeOutage(model, one, harms.get(one)!, new OwnMoves(model, one.outage, outages))),
+      ...delistings.map((one) => describeDelisting(model, one, harms.get(one)!)),
     ]
   },
 })
@@ -91,13 +88,6 @@ const isNodeOrSilent = ({ party, last }: Session): boolean => party.node !== und
 
 const isAt = ({ brokers }: ClusterModel, { listener }: Outage, session: Session): boolean =>
   brokers.brokerAt(session.listener).key === brokers.brokerAt(listener).key
-
-function findShort(model: ClusterModel, node: number | null, start: number, end = Infinity): Shortage[] {
-  return model.partitions.shortages.all.filter(
-    ({ time, partition: { replicas, isListed } }) =>
-      time > start - EFFECT_MARGIN_MICROS && time < end && (replicas?.includes(node!) ?? isListed),
-  )
-}
 
 function judgeOutage(
   model: ClusterModel,
@@ -128,7 +118,8 @@ function judgeOutage(
   const until = Math.max(settled, stall?.end ?? start, end ?? start)
   const hasAllMetadata = sight.keptAll(start, end ?? Infinity, [API.Metadata])
   const unmoved = isLong && hasAllMetadata ? stuck.filter((one) => !isLeaderUnconfirmed(model, one, start)) : []
-  return { outage, stall, isLong, isOffline, unmoved, until, short: findShort(model, node, start, end) }
+  const earliest = start - EFFECT_MARGIN_MICROS
+  return { outage, node, start, end, earliest, stall, isLong, isOffline, unmoved, until }
 }
 
 function judgeDelisting(model: ClusterModel, node: number, drop: Drop, waits: readonly Wait[]): Delisting | undefined {
@@ -150,39 +141,8 @@ function judgeDelisting(model: ClusterModel, node: number, drop: Drop, waits: re
   const changes = partitions.leaderChanges.filter((one) => one.time >= start && one.time < (end ?? Infinity))
   const moved = changes.filter(({ from }) => from === node)
   const losses = changes.filter((one) => one.to === NO_LEADER && lostLeaderOf(one) === node)
-  return { node, drop, time, start, end, moved, losses, stall, short: findShort(model, node, start, end) }
-}
-
-function describeStall({ stall }: Harm): Claim | undefined {
-  if (!stall) return undefined
-  const { isHeartbeat, hasGroupOffsets } = traitsOf(stall.apiKey)
-  const others = hasGroupOffsets ? 'Commits' : 'Requests to a coordinator'
-  const what = stall.apiKey === API.Produce ? 'Writes with acks=all' : isHeartbeat ? 'Heartbeats' : others
-  return step('Requests stall', `${what} stalled for ${formatDuration(lengthOf(stall))}.`, ...proveWait(stall))
-}
-
-/** A stall surrounds the other claims in time. If there is room, its request is the first step, and its end the last. */
-function spanWithStall({ stall }: Harm, stalled: Claim | undefined, claims: Claims): Claims {
-  const others = claims.filter((claim) => claim && claim !== stalled)
-  if (!stall || !stalled || others.length + 2 > MAX_STEPS) return claims
-  const [request, end] = proveWait(stall)
-  const what = stall.apiKey === API.Produce ? 'writes with acks=all' : `sends ${apiName(stall.apiKey)}`
-  return [
-    step('The wait begins', `${stall.session.client} ${what}, and waits for the response.`, request),
-    ...others,
-    step('The wait ends', stalled.text, end),
-  ]
-}
-
-function describeShortage({ short }: Harm): Claim | undefined {
-  const names = formatNames(unique(short.map(({ partition }) => partition.name)))
-  return names
-    ? step(
-        'Too few replicas are left',
-        `With the broker gone, too few replicas are in sync to write to ${names} (min.insync.replicas).`,
-        ...short,
-      )
-    : undefined
+  const earliest = listed - BROKER_SESSION_MICROS - EFFECT_MARGIN_MICROS
+  return { node, drop, time, start, end, earliest, moved, losses, stall }
 }
 
 function describeMoves(
@@ -245,7 +205,7 @@ function describeLeaderless({ outage: { offline }, unmoved }: JudgedOutage): Cla
   return [claim('No leader was left for', leaderless), claim('No other broker took over', unmoved)]
 }
 
-function describeOutage(model: ClusterModel, judged: JudgedOutage, moves: OwnMoves): RuleResult {
+function describeOutage(model: ClusterModel, judged: JudgedOutage, harm: HarmToWrites, moves: OwnMoves): RuleResult {
   const { outage, isLong, isOffline, until } = judged
   const { listener, start, end, closed, refused, moved } = outage
   const name = model.brokers.nameOf(listener)
@@ -255,7 +215,7 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage, moves: OwnMov
     stalled,
     describeMoves(model, moved, start),
     ...describeLeaderless(judged),
-    describeShortage(judged),
+    ...describeHarm(harm),
   ]
   const back =
     end === undefined
@@ -268,10 +228,10 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage, moves: OwnMov
   const isStillOffline = outage.offline.length > 0 && end === undefined
   const advice = isStillOffline ? START_BROKER : CHECK_BROKER
   const firstEffect = Math.min(moves.start, outage.hasHandedOver || isOffline ? start - EFFECT_MARGIN_MICROS : start)
-  const harm = isOffline && end === undefined ? 'open' : 'delayed'
+  const outcome = isOffline && end === undefined ? 'open' : 'delayed'
   return {
     severity: isLong ? 'warning' : 'info',
-    outcome: isLong ? harm : 'recovered',
+    outcome: isLong ? outcome : 'recovered',
     subject: { kind: 'broker', name },
     start,
     end: end ?? model.list.endTime,
@@ -288,7 +248,7 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage, moves: OwnMov
           isAt(model, outage, other.session) && isWithinMargin(other, start - EFFECT_MARGIN_MICROS, end ?? Infinity)
         )
       if (other.code === 'advertised-listener-unreachable') return other.subject.name === name
-      if (isShortageEffect(judged.short, other, firstEffect, end)) return true
+      if (isHarm(harm, other, firstEffect, end)) return true
       const isOwnMove = moves.explain(other)
       if (isOwnMove !== undefined) return isOwnMove
       if (other.code === 'log-truncated' && !heldLogOf(outage, other)) return false
@@ -309,7 +269,7 @@ function describeSuccession(model: ClusterModel, { moved, losses }: Delisting): 
   return { ...offline, text: sentences([offline, moves]) }
 }
 
-function describeDelisting(model: ClusterModel, delisting: Delisting): RuleResult {
+function describeDelisting(model: ClusterModel, delisting: Delisting, harm: HarmToWrites): RuleResult {
   const { list } = model
   const { node, drop, time, start, end, moved, losses, stall } = delisting
   const offline = new Set(losses.map(({ partition }) => partition))
@@ -320,14 +280,14 @@ function describeDelisting(model: ClusterModel, delisting: Delisting): RuleResul
   const gone = `Broker ${node} left the cluster: Metadata no longer listed it${list.hasTimes ? ` at ${formatTime(time)}` : ''}.`
   const stalled = describeStall(delisting)
   const left = step('Metadata drops the broker', gone, ...listings)
-  const effects = [describeSuccession(model, delisting), describeShortage(delisting)]
+  const effects = [describeSuccession(model, delisting), ...describeHarm(harm)]
   const evidence = [left, stalled, ...effects]
-  const harm = isStillOffline ? 'open' : 'delayed'
+  const outcome = isStillOffline ? 'open' : 'delayed'
   const moves = new OwnMoves(model, { node, start, end, isControlled: false }, [])
   const hasStalledFirst = stall !== undefined && stall.end <= time
   return {
     severity: isLong ? 'warning' : 'info',
-    outcome: isLong ? harm : 'recovered',
+    outcome: isLong ? outcome : 'recovered',
     subject: { kind: 'broker', name: `broker ${node}` },
     start,
     end: end ?? list.endTime,
@@ -340,7 +300,7 @@ function describeDelisting(model: ClusterModel, delisting: Delisting): RuleResul
     frames: [drop.frame],
     path: 'body.Brokers',
     explains(other) {
-      if (isShortageEffect(delisting.short, other, start, end) || moves.explain(other)) return true
+      if (isHarm(harm, other, start, end) || moves.explain(other)) return true
       const isOwnLoss = other.code === 'partition-offline' && other.scope.partitions.every((one) => offline.has(one))
       if (isOwnLoss && isWithinMargin(other, start, end ?? Infinity)) return true
       const isHarmless = !isLong && moved.length === 0
@@ -349,7 +309,7 @@ function describeDelisting(model: ClusterModel, delisting: Delisting): RuleResul
       if (!mayFollowLoss(model, other, node, start - EFFECT_MARGIN_MICROS)) return false
       // A write whose partition is left without enough replicas waits until its own timeout.
       if (other.code === 'slow-replication') {
-        const short = delisting.short.map(({ partition }) => partition)
+        const short = harm.short.map(({ partition }) => partition)
         const spansDrop = other.start < time && time < other.end && other.scope.touches(short)
         return spansDrop || Math.abs(other.start - start) < EFFECT_MARGIN_MICROS
       }

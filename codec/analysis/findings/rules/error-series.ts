@@ -68,7 +68,7 @@ export interface ErrorSeries extends ErrorEpisode {
   readonly error: FrameError
   /** Set if the error is about membership in this group. */
   readonly group: string | undefined
-  /** Whether it only says that a transaction could not be verified. */
+  /** Whether it only says that a transaction could not be verified, or came while the coordinator was gone. */
   readonly isVerification: boolean
 }
 

@@ -36,6 +36,7 @@ import {
   RESEND_ERRORS,
 } from './error-series.ts'
 import { MOVE_ERRORS } from './leader-moves.ts'
+import { testAbsence } from './refusals.ts'
 
 const hasJustLeft = (group: Group | undefined, { session, time }: SeenFrame): boolean => {
   const { departure } = group?.members.findLast((one) => one.session === session) ?? {}
@@ -70,8 +71,9 @@ export const errorResponse: FindingRule = ({ model, report }) => {
       const group = isMembershipError(code) ? asked?.facts.groups.at(-1) : undefined
       // A request that was on its way when its member left.
       if (group !== undefined && hasJustLeft(model.groups.all.get(group), frame)) return true
-      const isVerification = isOnlyUnverified(frame, code)
-      const key = `${apiKey} ${name} ${client.host} ${isVerification}`
+      const saysUnverified = isOnlyUnverified(frame, code)
+      const coordinator = model.partitions.coordinators.behind(frame, code)
+      const key = `${apiKey} ${name} ${client.host} ${saysUnverified} ${coordinator ?? ''}`
       const own = allSeries.get(client) ?? new Map<string, Episodes<ErrorEpisode>>()
       const episodes = own.get(key) ?? new Episodes()
       allSeries.set(client, own.set(key, episodes))
@@ -87,6 +89,8 @@ export const errorResponse: FindingRule = ({ model, report }) => {
       return report(frame, key, () => ({
         spanOf: (one) => spanOfError(model.list.time(one), code, episodes.of([one])[0]!),
         judge(frames, sight) {
+          const wasGone = testAbsence(model)
+          const isVerification = saysUnverified || frames.every((one) => wasGone(coordinator, model.list.time(one)))
           const series = { client, apiKey, error, group, isVerification, ...mergeEpisodes(episodes.of(frames)) }
           const judged = judgeSeries(model, sight, series, frames.length)
           return judged && describeSeries(model, series, judged, frames)

@@ -11,6 +11,7 @@ import { type Group, type GroupMember, owesRevocation } from '../../model/member
 import type { ClusterModel } from '../../model/model.ts'
 import { fieldPath } from '../../model/observed.ts'
 import type { Client } from '../../model/parties.ts'
+import { logEndOf } from '../../model/partitions.ts'
 import type { Reader } from '../../model/readers.ts'
 import { inFrame, step } from '../evidence.ts'
 import type { RuleResult } from '../finding.ts'
@@ -25,6 +26,7 @@ import {
   LONG_RECOVERY_MICROS,
 } from '../rule.ts'
 import { adviseFor, adviseToReadFromStart } from './settings.ts'
+import { listStandstills } from './watermarks.ts'
 import { formatSeveral } from '../joined-finding.ts'
 
 /** The readers of one client that began in the same way. */
@@ -81,10 +83,18 @@ const skippedBy = ({ readers }: Start): number =>
 
 export const startsAtEnd: FindingRule = ({ list, model }) => ({
   review(sight) {
-    const staysEmpty = ({ client, fetching, position }: Reader): boolean => {
+    // These would get records, wherever they had started.
+    const heldUp = new Set(listStandstills(model, sight).flatMap(({ waiters }) => waiters.map(({ reader }) => reader)))
+    const staysEmpty = (reader: Reader): boolean => {
+      const { client, fetching, position } = reader
       const [from, to] = [list.time(fetching.start!.source.frame), list.time(fetching.run.last)]
       const hasMoved = position.value !== fetching.start!.offset || client.activity.deliveries > 0
-      return !hasMoved && to - from >= LONG_DELAY_MICROS && sight.sawAllOf(client, from, to, [API.Fetch])
+      return (
+        !hasMoved &&
+        !heldUp.has(reader) &&
+        to - from >= LONG_DELAY_MICROS &&
+        sight.sawAllOf(client, from, to, [API.Fetch])
+      )
     }
     const empty = findStarts(model.reads).filter(
       (start) => start.at === 'end' && skippedBy(start) > 0 && start.readers.every(staysEmpty),
@@ -95,6 +105,11 @@ export const startsAtEnd: FindingRule = ({ list, model }) => ({
     )
   },
 })
+
+/** Whether the capture has a write, or a record, that came after the reader's start. */
+const hasNewRecords = ({ partition, fetching: { start } }: Reader): boolean =>
+  partition.lastWrite > (start!.listed?.source ?? start!.source).frame ||
+  (logEndOf(partition)?.value ?? -1) > start!.offset
 
 function describeEmptyStart({ list }: ClusterModel, start: Start): RuleResult {
   const { readers, lacksCommit } = start
@@ -114,7 +129,7 @@ function describeEmptyStart({ list }: ClusterModel, start: Start): RuleResult {
     targets: readers.map((one) => one.partition),
     end: list.time(last),
     alike: { kind: `${lacksCommit} ${groupOf(readers[0]!)}` },
-    what: `${formatSeveral(clients, 'client')} ${lack} ${formatStart(start)}. The ${before} before that stay unread, and no new record has arrived.`,
+    what: `${formatSeveral(clients, 'client')} ${lack} ${formatStart(start)}. The ${before} before that stay unread${readers.some(hasNewRecords) ? '' : ', and no new record has arrived'}.`,
     advice: lacksCommit ? `To read them, ${remedy}.` : '',
     evidence: [
       lacksCommit &&

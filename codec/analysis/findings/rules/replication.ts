@@ -10,6 +10,7 @@ import type { Sight } from '../../model/sight.ts'
 import { type Claim, sentences, step } from '../evidence.ts'
 import type { RuleResult, ScopedFinding } from '../finding.ts'
 import { EFFECT_MARGIN_MICROS, type FindingRule, isShortageEffect, lengthOf, type RuleContext } from '../rule.ts'
+import { listRefusals } from './refusals.ts'
 import { claimMeanwhile, claimRepeat, claimWait } from './wait-evidence.ts'
 import { overlap, sortWaits, stallsOf, topicsOf } from './wait-causes.ts'
 import {
@@ -53,12 +54,8 @@ function findDropout(
 }
 
 /** A shortage of these topics that began with the longest wait. An older one shows in each partition only at its next write. */
-function findShortage(
-  { partitions }: ClusterModel,
-  topics: readonly string[],
-  { start, longest }: Delay,
-): Shortage | undefined {
-  const own = partitions.shortages.all.filter(({ partition }) => topics.includes(partition.topic.name))
+function findShortage(model: ClusterModel, topics: readonly string[], { start, longest }: Delay): Shortage | undefined {
+  const own = listRefusals(model).short.filter(({ partition }) => topics.includes(partition.topic.name))
   const wasShortBefore = own.some((one) => one.time < start && !hasRecovered(one))
   return wasShortBefore
     ? undefined
