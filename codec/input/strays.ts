@@ -1,0 +1,66 @@
+/**
+ * A long log has words that a reader takes for bytes: a session token, a hash, a list of numbers. Where such a word is all
+ * that someone pastes, it is worth a guess. Among thousands of lines it is a stray, and gives no frame or record.
+ */
+import type { Range } from '../bytes/range.ts'
+import { extentOf } from './claims.ts'
+import type { InputChunk, InputForm, ParsedInput } from './parsed-input.ts'
+import { resemblesFrame } from './proof.ts'
+import { isStructured } from './rank-readings.ts'
+import { mayBeFrame } from './read-all.ts'
+import type { SourceText } from './source-text.ts'
+
+/** Forms that can have a frame on each line. */
+export const LINE_FORMS = /^(?:hex|hex-in-text|base64|base64url|escapes|node-buffer.*|.*-(?:list|literal|string))$/
+
+/** Where more of the lines have such bytes, the log is there to print them. */
+const MAX_SHARE_OF_LINES = 0.25
+/** Servers limit a header with a token to about this size. */
+const MAX_TOKEN_BYTES = 1 << 14
+/** A response without its size is known by one of the latest requests. */
+const MAX_RECENT_FRAMES = 16
+/** Other labels of bytes, such as "got" and "key", also stand before tokens. */
+const VALUE_LABEL = /(?:payload|value|body|bytes|frame|hex)\W{1,6}(?:0x)?$/i
+const LABEL_LENGTH = 16
+
+/** Follows the sections of one log. */
+export class Strays {
+  #lines = 0
+  #strayLines = 0
+  readonly #recentFrames: InputChunk[] = []
+
+  takeSection({ lineCount }: SourceText): void {
+    this.#lines += lineCount
+  }
+
+  /** Where the strays of a reading are, in the order of the text. */
+  find(source: SourceText, { form, chunks }: ParsedInput): Range[] {
+    const strays = chunks.flatMap((chunk) =>
+      this.#isUnlikeFrame(source, chunk, chunk.form ?? form) ? locateWords(source, chunk) : [],
+    )
+    this.#strayLines += new Set(strays.map(({ start }) => source.lineAt(start))).size
+    return this.#strayLines <= Math.max(1, MAX_SHARE_OF_LINES * this.#lines) ? strays : []
+  }
+
+  #isUnlikeFrame(source: SourceText, chunk: InputChunk, form: InputForm): boolean {
+    if (isStructured(chunk) || !LINE_FORMS.test(form)) return false
+    const recent = this.#recentFrames
+    if (resemblesFrame(chunk.bytes)) {
+      if (recent.push(chunk) > MAX_RECENT_FRAMES) recent.shift()
+      return false
+    }
+    const { start } = extentOf(chunk)
+    const isCalledValue = VALUE_LABEL.test(source.text.slice(Math.max(0, start - LABEL_LENGTH), start))
+    return !isCalledValue && !mayBeFrame(source, chunk, form, recent)
+  }
+}
+
+/** A reader joins the hashes of distant lines into one chunk. Adjacent lines, or a very long one, are no token. */
+function locateWords(source: SourceText, chunk: InputChunk): Range[] {
+  const extent = extentOf(chunk)
+  const span = source.lineAt(extent.end) - source.lineAt(extent.start) + 1
+  const starts = chunk.lineStarts?.offsets ?? []
+  if (chunk.bytes.length > MAX_TOKEN_BYTES * Math.max(1, starts.length)) return []
+  if (span === 1) return [extent]
+  return 2 * starts.length > span ? [] : starts.map((start) => ({ start, end: source.lineEnd(source.lineAt(start)) }))
+}
