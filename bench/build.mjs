@@ -23,6 +23,7 @@ export const {
   FrameList,
   getApi,
   getMessage,
+  messageValue,
   openCompressed,
   parseInput,
   PcapngWriter,

@@ -7,17 +7,17 @@ import * as wirescope from './wirescope.mjs'
 /** `wirescope.mjs`, `kafkajs.mjs` or `platformatic.mjs`. @typedef {Record<string, Function>} Library */
 /** Only `run` is timed. Its results are equal if their digests are. @typedef {{ run: () => unknown, digest: Function }} Work */
 /**
- * `version` is that of Metadata. `minSpeedup` is the goal against kafkajs.
- * @typedef {{ what: string, minSpeedup?: number, prepare: (library: Library, version: number) => Work | Promise<Work> }} Task
+ * `version` is that of Metadata. `minSpeedups` are the goals, by client. `isDirect` marks what builds before 1.6 lack.
+ * @typedef {{ what: string, minSpeedups?: Record<string, number>, isDirect?: boolean, prepare: (library: Library, version: number) => Work | Promise<Work> }} Task
  */
 
 /** @param {Uint8Array} bytes */
 const hashOf = (bytes) => createHash('sha256').update(bytes).digest('hex')
 
-/** @param {Function} decode @param {Function} digest @returns {Promise<Work>} */
-async function decodingRecords(decode, digest) {
+/** @type {Task['prepare']} */
+async function decodingRecords({ decodeBatch, batchChecksum }) {
   const input = Buffer.from(await wirescope.encodeBatch(sampleRecords()))
-  return { run: () => decode(input), digest }
+  return { run: () => decodeBatch(input), digest: batchChecksum }
 }
 
 /** One broker, and one topic with one partition. @param {number} version */
@@ -41,24 +41,16 @@ const encodingMetadata = (sample) => (library, version) => {
 
 /** @type {Readonly<Record<string, Task>>} */
 export const TASKS = {
-  decodeRecords: {
-    what: '10,000 records to objects, valueOf',
-    minSpeedup: 1,
-    prepare: ({ decodeBatch, batchChecksum }) => decodingRecords(decodeBatch, batchChecksum),
-  },
-  decodeMetadata: {
-    what: 'Metadata with 10,000 partitions to objects',
-    minSpeedup: 1,
-    prepare: decodingMetadata(sampleMetadata),
-  },
-  decodeSmall: {
-    what: 'Metadata with one partition to objects',
-    minSpeedup: 0.2,
-    prepare: decodingMetadata(smallMetadata),
+  decodeSmallLayout: {
+    what: 'Metadata with one partition to objects, through a layout',
+    minSpeedups: { kafkajs: 0.2 },
+    // A client has only one way to decode.
+    prepare: ({ decodeMetadata, decodeViaLayout = decodeMetadata, metadataChecksum }, version) =>
+      decodingMetadata(smallMetadata)({ decodeMetadata: decodeViaLayout, metadataChecksum }, version),
   },
   encodeRecords: {
     what: '10,000 records to bytes',
-    minSpeedup: 10,
+    minSpeedups: { kafkajs: 10 },
     prepare: ({ encodeBatch, messagesOf = (/** @type {object[]} */ records) => records }) => {
       const messages = messagesOf(sampleRecords())
       return { run: () => encodeBatch(messages), digest: hashOf }
@@ -66,15 +58,26 @@ export const TASKS = {
   },
   encodeMetadata: {
     what: 'Metadata with 10,000 partitions to bytes',
-    minSpeedup: 4,
+    minSpeedups: { kafkajs: 4 },
     prepare: encodingMetadata(sampleMetadata),
   },
   encodeSmall: { what: 'Metadata with one partition to bytes', prepare: encodingMetadata(smallMetadata) },
-  recordsIn: {
-    what: '10,000 records to objects, recordsIn',
-    minSpeedup: 1.5,
-    // A client has only one way to read records.
-    prepare: ({ decodeBatch, batchChecksum, readRecords = decodeBatch, recordsChecksum = batchChecksum }) =>
-      decodingRecords(readRecords, recordsChecksum),
+  decodeSmall: {
+    what: 'Metadata with one partition to objects',
+    minSpeedups: { kafkajs: 1.2, platformatic: 1.1 },
+    isDirect: true,
+    prepare: decodingMetadata(smallMetadata),
+  },
+  decodeMetadata: {
+    what: 'Metadata with 10,000 partitions to objects',
+    minSpeedups: { kafkajs: 1.5, platformatic: 2 },
+    isDirect: true,
+    prepare: decodingMetadata(sampleMetadata),
+  },
+  decodeRecords: {
+    what: '10,000 records to objects',
+    minSpeedups: { kafkajs: 1.5, platformatic: 1 },
+    isDirect: true,
+    prepare: decodingRecords,
   },
 }

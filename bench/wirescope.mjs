@@ -1,5 +1,14 @@
 /** Does the work of the bench with the built library of Wirescope, through its public API. */
-import { decodeMessage, decodeRecords, encodeMessage, encodeRecords, getMessage, recordsIn, valueOf } from './build.mjs'
+import {
+  decodeMessage,
+  decodeRecords,
+  encodeMessage,
+  encodeRecords,
+  getMessage,
+  messageValue,
+  recordsIn,
+  valueOf,
+} from './build.mjs'
 import { Checksum } from './checksum.mjs'
 
 const response = getMessage('MetadataResponse')
@@ -7,21 +16,21 @@ const response = getMessage('MetadataResponse')
 /** @returns {object} a Layout with a row for every field of every record, and no values */
 export const layOutBatch = (bytes) => decodeRecords(bytes)
 
-/** @returns {object} the batch with copies of all its records; the CRC is verified */
-export const decodeBatch = (bytes) => valueOf(decodeRecords(bytes))[0]
-
-/** @returns {Promise<object[]>} all records, as views; the CRC is verified */
-export async function readRecords(bytes) {
-  const records = []
-  for await (const record of recordsIn(bytes)) records.push(record)
-  return records
+/** @returns {Promise<object[]>} the records of the only batch, as views; the CRC is verified */
+export async function decodeBatch(bytes) {
+  const batches = []
+  for await (const records of recordsIn(bytes).batches()) batches.push(records)
+  return batches[0]
 }
 
 /** @returns {object} a Layout with a row for every field, and no values */
 export const layOutMetadata = (bytes, version) => decodeMessage(response, version, bytes)
 
 /** @returns {object} the whole response */
-export const decodeMetadata = (bytes, version) => valueOf(decodeMessage(response, version, bytes))
+export const decodeMetadata = (bytes, version) => messageValue(response, version, bytes)
+
+/** @returns {object} the same, through a Layout */
+export const decodeViaLayout = (bytes, version) => valueOf(decodeMessage(response, version, bytes))
 
 /**
  * The sample's records as one RecordBatch, with the ids that the two clients write for a plain producer. Each record is
@@ -50,16 +59,8 @@ export const encodeMetadata = (value, version) => encodeMessage(response, versio
 
 const pairsOf = (headers) => headers.map(({ key, value }) => [Buffer.from(key), value])
 
-/** Checksum of a decoded batch. */
-export function batchChecksum({ baseTimestamp, baseOffset, records }) {
-  const sum = new Checksum()
-  for (const { timestampDelta, offsetDelta, key, value, headers } of records)
-    sum.record(baseTimestamp + timestampDelta, baseOffset + BigInt(offsetDelta), key, value, pairsOf(headers))
-  return String(sum)
-}
-
-/** Checksum of the result of `readRecords`. */
-export function recordsChecksum(records) {
+/** Checksum of the result of `decodeBatch`. */
+export function batchChecksum(records) {
   const sum = new Checksum()
   for (const { timestamp, offset, key, value, headers } of records)
     sum.record(timestamp, offset, key, value, pairsOf(headers))

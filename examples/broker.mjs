@@ -4,7 +4,7 @@
  */
 import { EventEmitter, once } from 'node:events'
 import { createServer } from 'node:net'
-import { decodeFrame, decodeRecords, encodeFrame, getApi, valueOf } from 'wirescope/codec'
+import { decodeRecords, encodeFrame, frameValue, getApi, valueOf } from 'wirescope/codec'
 
 const [HOST, NODE_ID] = ['127.0.0.1', 1]
 const [TOPIC, TOPIC_ID] = ['orders', '3Rprz7eSSfWZMA2bdIxRZg']
@@ -115,7 +115,7 @@ async function respond(frame) {
   if (!api) throw new Error(`API key ${apiKey} is not supported.`)
   if (api.name === 'ApiVersions' && version > api.maxVersion)
     return encodeFrame({ ...response, version: 0, body: { errorCode: UNSUPPORTED_VERSION, apiKeys: API_KEYS } })
-  const body = await api.handle(valueOf(decodeFrame(frame)).body)
+  const body = await api.handle(frameValue(frame).body)
   return body && encodeFrame({ ...response, body })
 }
 

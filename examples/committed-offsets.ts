@@ -1,6 +1,6 @@
 /** Prints the offsets that groups commit in a capture: `npx tsx examples/committed-offsets.ts capture.pcap` */
 import { createReadStream } from 'node:fs'
-import { decodeFrame, valueOf } from 'wirescope/codec'
+import { frameValue } from 'wirescope/codec'
 import { readExchanges } from 'wirescope/conversation'
 import type { OffsetCommitRequest } from 'wirescope/messages'
 
@@ -10,7 +10,7 @@ const [file = 'capture.pcap'] = process.argv.slice(2)
 const exchanges = readExchanges(createReadStream(file), { showSecrets: true })
 for await (const { request, response } of exchanges) {
   if (request?.apiName !== 'OffsetCommit' || !request.complete) continue
-  const { groupId, topics } = valueOf(decodeFrame(Buffer.from(request.hex, 'hex'))).body as OffsetCommitRequest
+  const { groupId, topics } = frameValue(Buffer.from(request.hex, 'hex')).body as OffsetCommitRequest
   const outcome = response ? response.errors.map(({ name }) => name).join() || 'ok' : 'unanswered'
   // From v10 on, a topic has an id in place of its name.
   for (const { name, topicId, partitions } of topics)

@@ -3,7 +3,7 @@
  */
 import { once } from 'node:events'
 import { connect } from 'node:net'
-import { decodeFrame, encodeFrame, getApi, valueOf } from 'wirescope/codec'
+import { encodeFrame, frameValue, getApi } from 'wirescope/codec'
 
 /** Opens a connection to `host:port`. `clientId` is the name that the broker writes into its logs. */
 export async function openConnection(address, clientId) {
@@ -26,7 +26,7 @@ export async function openConnection(address, clientId) {
     const { apiKey } = getApi(name)
     const header = { correlationId: ++correlationId, clientId }
     const response = await send(encodeFrame({ side: 'request', apiKey, version, header, body }))
-    return valueOf(decodeFrame(response, { side: 'response', apiKey, version })).body
+    return frameValue(response, { side: 'response', apiKey, version }).body
   }
 
   return { request, send, close: () => socket.end() }

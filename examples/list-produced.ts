@@ -3,7 +3,7 @@
  * It knows no other API. broker.mjs has those that a real client needs first.
  */
 import { createServer, type Socket } from 'node:net'
-import { decodeFrame, encodeFrame, getApi, recordsIn, valueOf } from 'wirescope/codec'
+import { encodeFrame, frameValue, getApi, recordsIn } from 'wirescope/codec'
 import type { Input, ProduceRequest, ProduceResponse } from 'wirescope/messages'
 
 const SIZE_BYTES = 4
@@ -24,7 +24,7 @@ async function append(partition: string, records: Uint8Array | null): Promise<bi
 
 /** Resolves to the response's frame, or to undefined if the request expects none. */
 async function respond(frame: Uint8Array): Promise<Uint8Array | undefined> {
-  const { header = {}, body } = valueOf(decodeFrame(frame))
+  const { header = {}, body } = frameValue(frame)
   const { requestApiKey: apiKey, requestApiVersion: version, correlationId } = header
   if (getApi(apiKey)?.name !== 'Produce') throw new Error(`API key ${apiKey} is not supported.`)
   const { acks, topicData } = body as ProduceRequest

@@ -5,7 +5,7 @@
 // @ts-check
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
-import { recordsIn } from '../build.mjs'
+import { messageValue } from '../build.mjs'
 import { TASKS } from '../client-tasks.mjs'
 import { mean, meetOtherBuild } from '../measure.mjs'
 
@@ -16,8 +16,8 @@ const ROUND_MS = 150
 
 /** Metadata v6 is the newest of kafkajs, and v9 the oldest of platformatic. */
 const CLIENTS = [
-  { name: 'kafkajs', version: 6, hasGoals: true },
-  { name: 'platformatic', version: 9, hasGoals: false },
+  { name: 'kafkajs', version: 6 },
+  { name: 'platformatic', version: 9 },
 ]
 
 /** @param {import('node:child_process').ChildProcess} child */
@@ -53,18 +53,18 @@ const meanTimes = (times) => ({ cpu: mean(times.map(({ cpu }) => cpu)), wall: me
 
 export async function rows() {
   const found = []
-  // The build of `--against` may be older than `recordsIn`. Its task comes last, so that the two builds stay in step.
-  for (const [task, { what, minSpeedup }] of Object.entries(TASKS).filter(
-    ([name]) => name !== 'recordsIn' || recordsIn,
+  // The build of `--against` may be older than `messageValue`. Those tasks come last, so that the two builds stay in step.
+  for (const [task, { what, minSpeedups }] of Object.entries(TASKS).filter(
+    ([, { isDirect }]) => !isDirect || messageValue,
   ))
-    for (const { name, version, hasGoals } of CLIENTS) {
+    for (const { name, version } of CLIENTS) {
       const pairs = []
       for (let i = 0; i < PROCESSES; i++) pairs.push(await measureApart(task, name, version))
       const [ours, theirs] = [0, 1].map((side) => meanTimes(pairs.map((pair) => pair[side])))
       found.push({
         ...{ what, against: name, unit: 'times as fast', value: theirs.cpu / ours.cpu, clock: theirs.wall / ours.wall },
         cost: ours.cpu,
-        ...(hasGoals && minSpeedup !== undefined && { goal: minSpeedup, isLeast: true }),
+        ...(minSpeedups?.[name] !== undefined && { goal: minSpeedups[name], isLeast: true }),
       })
     }
   return found

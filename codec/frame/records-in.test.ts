@@ -137,3 +137,29 @@ describe('damage', () => {
     )
   })
 })
+
+describe('batches()', () => {
+  async function listOffsets(...parameters: Parameters<typeof recordsIn>): Promise<(bigint[] | string)[]> {
+    const all: (bigint[] | string)[] = []
+    try {
+      for await (const records of recordsIn(...parameters).batches()) all.push(records.map(({ offset }) => offset))
+    } catch (error) {
+      all.push((error as Error).name)
+    }
+    return all
+  }
+
+  it.each([1, 3, 500])('yields an array for each of %i batches', async (count) => {
+    const bases = Array.from({ length: count }, (_, i) => 2n * BigInt(i))
+    const set = concat(await Promise.all(bases.map((base) => batchAt(base))))
+    expect(await listOffsets(set)).toEqual(bases.map((base) => [base, base + 1n]))
+  })
+
+  it('leaves out control batches and a truncated one, and throws at a corrupt one', async () => {
+    const [first, control, last] = await Promise.all([batchAt(0n), batchAt(2n, { attributes: CONTROL }), batchAt(4n)])
+    expect(await listOffsets(concat([first, control, last.subarray(0, -1)]))).toEqual([[0n, 1n]])
+    expect(await listOffsets(control, { includeControl: true })).toEqual([[2n, 3n]])
+    expect(await listOffsets(concat([first, last.with(-1, 9)]))).toEqual([[0n, 1n], 'UnreadableError'])
+    expect(await listOffsets(null)).toEqual([])
+  })
+})

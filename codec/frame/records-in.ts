@@ -44,6 +44,8 @@ export interface RecordsOptions {
 export interface KafkaRecords extends AsyncIterable<KafkaRecord> {
   /** The bytes of a truncated last batch, which is not read; otherwise 0. A Fetch response can end with one. */
   readonly truncatedBytes: number
+  /** The same records, in an array for each batch. That is faster, because awaiting a record takes as long as reading it. */
+  batches(): AsyncIterable<KafkaRecord[]>
 }
 
 /**
@@ -60,18 +62,22 @@ export function recordsIn(bytes: Uint8Array | null | undefined, options: Records
   const isComplete = rest.length === 0 || isPadding
   const isTruncated = !isComplete && isTruncatedBatch(rest)
 
+  async function* batches(): AsyncGenerator<KafkaRecord[], undefined> {
+    let start = 0
+    for (const batch of listBatches(set.subarray(0, wholeEnd))) {
+      const end = start + batch.bytes.length
+      const records = await readBatch(batch)
+      if (!records) throw await explainDamage(set.subarray(0, end), start)
+      if (!batch.isControl || options.includeControl === true) yield records
+      start = end
+    }
+    if (!isComplete && !isTruncated) throw await explainDamage(set, wholeEnd)
+  }
   return {
     truncatedBytes: isTruncated ? rest.length : 0,
+    batches,
     async *[Symbol.asyncIterator]() {
-      let start = 0
-      for (const batch of listBatches(set.subarray(0, wholeEnd))) {
-        const end = start + batch.bytes.length
-        const records = await readBatch(batch)
-        if (!records) throw await explainDamage(set.subarray(0, end), start)
-        if (!batch.isControl || options.includeControl === true) for (const record of records) yield record
-        start = end
-      }
-      if (!isComplete && !isTruncated) throw await explainDamage(set, wholeEnd)
+      for await (const records of batches()) for (const record of records) yield record
     },
   }
 }

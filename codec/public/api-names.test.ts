@@ -10,6 +10,7 @@ const spec = (apiKey: number | string) =>
 const CALLS: Record<string, (apiKey: number | string) => unknown> = {
   encodeFrame: (apiKey) => codec.encodeFrame({ ...FRAME, apiKey }),
   decodeFrame: (apiKey) => codec.decodeFrame(bytes, spec(apiKey)).subject.apiKey,
+  frameValue: (apiKey) => codec.frameValue(bytes, spec(apiKey)),
   decodeAs: (apiKey) => codec.valueOf(codec.decodeAs(bytes, spec(apiKey))),
   diagnose: (apiKey) => codec.diagnose(bytes, spec(apiKey)).spec,
   judgeFrame: (apiKey) => codec.judgeFrame(bytes, spec(apiKey)),

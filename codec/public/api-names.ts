@@ -2,8 +2,9 @@
 import { EncodeError } from '../bytes/encode-error.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { FrameContext } from '../frame/decode-frame.ts'
+import { frameValue as frameValueByKey } from '../frame/direct-values.ts'
 import { judgeFrame as judgeByKey, type Verdict } from '../diagnose/judge-frame.ts'
-import type { Encodable, Fields, FrameLayout } from './frame-types.ts'
+import type { DecodedFrame, Encodable, Fields, FrameLayout } from './frame-types.ts'
 import * as codec from './released.ts'
 
 /** `T`, whose `apiKey` can also be a name such as `'Produce'`. */
@@ -44,6 +45,13 @@ export function encodeFrame<Body extends Fields = never, Header extends Fields =
  */
 export const decodeFrame = (bytes: Uint8Array, context?: WithApiName<FrameContext>): FrameLayout =>
   codec.decodeFrame(bytes, withApiKey<FrameContext | undefined>(context))
+
+/**
+ * The header and body of a frame, as `valueOf(decodeFrame(bytes, context))` gives them, but faster. Throws
+ * UnreadableError if the bytes are broken or incomplete.
+ */
+export const frameValue = (bytes: Uint8Array, context?: WithApiName<FrameContext>): DecodedFrame =>
+  frameValueByKey(bytes, withApiKey<FrameContext | undefined>(context)) as DecodedFrame
 
 /** Rows over bytes in the format of `spec`. Never throws on bytes; throws RangeError for an unknown format. */
 export const decodeAs = (bytes: Uint8Array, spec: Spec): codec.Layout => codec.decodeAs(bytes, toSpec(spec))

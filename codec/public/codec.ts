@@ -3,8 +3,9 @@ export { getApi, getMessage, listApis, parseSchema, sampleValue, SchemaError } f
 export { EncodeError, encodeRecords } from './released.ts'
 export { decodeMessage, decodeRecords, openCompressed, readAs } from './released.ts'
 export { applyEdit, fromKafkaJson, meaningOf, toKafkaJson, UnreadableError } from './released.ts'
-export { decodeAs, decodeFrame, diagnose, encodeFrame, findFrames, judgeFrame } from './api-names.ts'
+export { decodeAs, decodeFrame, diagnose, encodeFrame, findFrames, frameValue, judgeFrame } from './api-names.ts'
 export { encodeMessage, valueOf, type DecodedFrame, type FrameLayout } from './frame-types.ts'
+export { messageValue } from '../frame/direct-values.ts'
 export { recordsIn, type KafkaRecord, type KafkaRecords, type RecordsOptions } from '../frame/records-in.ts'
 export { crc32c, formatProblem, formatRootCause, spliced } from './released.ts'
 export type {
