@@ -20,9 +20,9 @@ import { selectionStore } from '../../document/selection.ts'
 import { ShownBytesProvider, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
 import { Twist } from '../../ui/icons.tsx'
 import { useView } from '../../ui/view-store.ts'
-import { type EditingView, setNull } from '../../viewer/editors/edit-commands.ts'
+import { setNull } from '../../viewer/editors/edit-commands.ts'
 import { editorOf, editorValue } from '../../viewer/editors/edit-kind.ts'
-import { EditorHostProvider, type EditorHost } from '../../viewer/editors/editor-host.ts'
+import { EditorHostProvider, type EditorHost, useEditorHost } from '../../viewer/editors/editor-host.ts'
 import { FieldEditor } from '../../viewer/editors/field-editor.tsx'
 import { findFirstValue } from '../../viewer/editors/new-element.ts'
 import {
@@ -109,7 +109,7 @@ export function AlignedTree(props: AlignedTreeProps) {
     editorOf(node.layout, node.row, pathOf(node), { secretsShown, isReadOnly: node.layout === repaired }).isTypable
 
   const { document } = shown[slot]
-  const host: EditorHost & EditingView = {
+  const host: EditorHost = {
     document,
     set: (path, value) => document.edit({ op: 'set', path, value }),
     edit: (edit) => document.edit(edit),
@@ -173,7 +173,6 @@ export function AlignedTree(props: AlignedTreeProps) {
             isFolded={isFolded}
             isDifferent={pair.kind !== undefined}
             isReadOnly={pair[own].layout === repaired}
-            view={host}
             isSelected={isActive && own === slot}
             onSelect={(edits) => {
               if (edits) ignoreSecondClick()
@@ -237,14 +236,14 @@ interface SideProps {
   readonly isFolded: boolean | undefined
   readonly isDifferent: boolean
   readonly isReadOnly: boolean
-  readonly view: EditingView
   readonly isSelected: boolean
   readonly onSelect: (edits: boolean) => void
 }
 
-function Side({ node, level, isCompact, isFolded, isDifferent, isReadOnly, view, isSelected, onSelect }: SideProps) {
+function Side({ node, level, isCompact, isFolded, isDifferent, isReadOnly, isSelected, onSelect }: SideProps) {
   const { layout, row, shape } = node
   const { document } = useShownBytes()
+  const host = useEditorHost()
   const secretsShown = useView((view) => view.secretsShown)
   const path = pathOf(node)
   const name = shape.role === 'element' ? `[${layout.indexOf(row)}]` : layout.name(row)
@@ -296,7 +295,7 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isReadOnly, view,
           label={name}
           isMasked={isMasked}
           value={editorValue(layout, row, kind)}
-          onNull={(isNull) => void setNull(view, { layout, row, path }, isNull)}
+          onNull={(isNull) => void setNull(host, { layout, row, path }, isNull)}
         />
       ) : (
         <span

@@ -5,25 +5,10 @@ import { markSelectionIncidental } from '../../document/selection.ts'
 import { layoutWith, READ_ONLY_NOTE } from '../../document/shown-bytes.ts'
 import { say } from '../../ui/messages.ts'
 import { editKind } from './edit-kind.ts'
-import {
-  addElement,
-  duplicateElement,
-  insertPath,
-  splitElementPath,
-  moveElement,
-  removeElement,
-  siblingPath,
-} from './element-edits.ts'
+import type { EditorHost } from './editor-host.ts'
 import { beginElement } from './new-element.ts'
 import { nullEdit } from './new-value.ts'
-
-export interface EditingView {
-  readonly document: ByteDocument
-  /** Makes an edit, and then selects `thenSelect` if that path exists. */
-  edit(edit: Edit, thenSelect?: string): Promise<void>
-  /** Shows the new content at `path`, and focuses its first input. Returns whether it has one. */
-  editFirstValue(path: string): boolean
-}
+import { rowContent } from './row-content.ts'
 
 export interface RowAddress {
   readonly layout: Layout
@@ -31,29 +16,41 @@ export interface RowAddress {
   readonly path: string
 }
 
+/** Splits `Topics[1].Partitions[0]` into `Topics[1].Partitions` and 0; null if the path does not end in an index. */
+export function splitElementPath(path: string): { readonly list: string; readonly index: number } | null {
+  const match = /^(.*)\[(\d+)\]$/.exec(path)
+  return match === null ? null : { list: match[1]!, index: Number(match[2]) }
+}
+
+/** The path of an element of the same list. */
+export const siblingPath = (path: string, index: number): string => path.replace(/\[\d+\]$/, `[${String(index)}]`)
+
+/** Batches and messages are inserted into the records field itself. */
+const insertPath = (list: string): string => list.replace(/\.(batch|message)$/, '')
+
 export const hasPath = ({ store }: ByteDocument, path: string): boolean =>
   layoutWith(store.getState(), path).row(path) >= 0
 
-async function apply(view: EditingView, edit: Edit, thenSelect?: string): Promise<void> {
+async function apply(view: EditorHost, edit: Edit, thenSelect?: string): Promise<void> {
   await view.edit(edit, thenSelect)
   markSelectionIncidental()
 }
 
 /** Returns whether there is new content at `path`, with an input. */
-export function editNewContent(view: EditingView, path: string): boolean {
+export function editNewContent(view: EditorHost, path: string): boolean {
   const hasInput = hasPath(view.document, path) && view.editFirstValue(path)
   markSelectionIncidental()
   return hasInput
 }
 
 /** Sets a field to null, or from null to its smallest value, which is then edited. */
-export async function setNull(view: EditingView, { layout, row, path }: RowAddress, isNull: boolean): Promise<void> {
+export async function setNull(view: EditorHost, { layout, row, path }: RowAddress, isNull: boolean): Promise<void> {
   await apply(view, nullEdit(layout, row, isNull))
   if (!isNull) editNewContent(view, path)
 }
 
 /** Makes an edit that adds the row at `path`, and starts editing it. */
-export async function insert(view: EditingView, layout: Layout, edit: Edit, path: string): Promise<void> {
+export async function insert(view: EditorHost, layout: Layout, edit: Edit, path: string): Promise<void> {
   if (layout.subject.fixed) {
     say(READ_ONLY_NOTE)
     return
@@ -63,16 +60,11 @@ export async function insert(view: EditingView, layout: Layout, edit: Edit, path
 }
 
 /** Adds an element to a list, by default at its end. */
-export const add = (view: EditingView, layout: Layout, list: string, index = countOf(layout, list)): Promise<void> =>
-  insert(view, layout, addElement(list, index), `${list}[${index}]`)
+export const add = (view: EditorHost, layout: Layout, list: string, index = countOf(layout, list)): Promise<void> =>
+  insert(view, layout, { op: 'insert', path: insertPath(list), index }, `${list}[${index}]`)
 
 /** Adds several elements to a list, or those of a JSON array. Rejects where the text is not one for this list. */
-export async function addSeveral(
-  view: EditingView,
-  layout: Layout,
-  list: string,
-  what: number | string,
-): Promise<void> {
+export async function addSeveral(view: EditorHost, layout: Layout, list: string, what: number | string): Promise<void> {
   const index = countOf(layout, list)
   const values =
     typeof what === 'string'
@@ -83,34 +75,40 @@ export async function addSeveral(
   await apply(view, { op: 'insert', path: insertPath(list), index, values, follow }, `${list}[${index}]`)
 }
 
-/** Inserts a copy of an element right after it, and selects the copy. */
-export async function duplicate(view: EditingView, { layout, row, path }: RowAddress): Promise<void> {
-  const edit = duplicateElement(layout, row, path)
+/** The edit that inserts a copy of an element right after it; null if the row is not an element. */
+export function duplicateElement(layout: Layout, row: number, path: string): Edit | null {
   const element = splitElementPath(path)
-  if (edit !== null && element !== null) await apply(view, edit, siblingPath(path, element.index + 1))
+  if (element === null) return null
+  return { op: 'insert', path: insertPath(element.list), index: element.index + 1, value: rowContent(layout, row) }
 }
 
-/** Moves an element one position up or down. */
-export async function move(view: EditingView, { layout, path }: RowAddress, by: -1 | 1): Promise<void> {
+/** Inserts that copy, and selects it. */
+export async function duplicate(view: EditorHost, { layout, row, path }: RowAddress): Promise<void> {
+  const edit = duplicateElement(layout, row, path)
+  if (edit?.op === 'insert') await apply(view, edit, siblingPath(path, edit.index!))
+}
+
+/** Moves an element one position up or down, but not beyond either end of its list. */
+export async function move(view: EditorHost, { layout, path }: RowAddress, by: -1 | 1): Promise<void> {
   const element = splitElementPath(path)
-  const edit = element === null ? null : moveElement(path, by, countOf(layout, element.list))
-  if (edit !== null && element !== null) await apply(view, edit, siblingPath(path, element.index + by))
+  const to = (element?.index ?? -1) + by
+  if (element !== null && to >= 0 && to < countOf(layout, element.list)) await moveTo(view, path, to)
 }
 
 /** Moves an element to the index `to` of its list. */
-export const moveTo = (view: EditingView, path: string, to: number): Promise<void> =>
+export const moveTo = (view: EditorHost, path: string, to: number): Promise<void> =>
   apply(view, { op: 'move', path, to }, siblingPath(path, to))
 
 /** Removes an element and selects the next, removes a tagged field, or sets a nullable field to null. */
-export async function remove(view: EditingView, address: RowAddress): Promise<void> {
+export async function remove(view: EditorHost, address: RowAddress): Promise<void> {
   const { layout, row, path } = address
   const shape = layout.shape(row)
   const element = splitElementPath(path)
   if (element !== null) {
     const left = countOf(layout, element.list) - 1
     const next = left === 0 ? element.list : siblingPath(path, Math.min(element.index, left - 1))
-    await apply(view, removeElement(path), next)
-  } else if (shape.field !== undefined && shape.field.tag >= 0) await apply(view, removeElement(path))
+    await apply(view, { op: 'remove', path }, next)
+  } else if (shape.field !== undefined && shape.field.tag >= 0) await apply(view, { op: 'remove', path })
   else if (shape.nullable === true && editKind(shape, path) !== null) await setNull(view, address, true)
 }
 

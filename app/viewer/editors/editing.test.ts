@@ -10,7 +10,8 @@ import {
   type Value,
 } from '../../../codec/index.ts'
 import { absentTagged } from './absent-tagged.ts'
-import { duplicateElement, splitElementPath, moveElement } from './element-edits.ts'
+import { duplicateElement, move, splitElementPath } from './edit-commands.ts'
+import type { EditorHost } from './editor-host.ts'
 import { editKind } from './edit-kind.ts'
 import { addTagged, nullEdit } from './new-value.ts'
 import { parseText } from './parse-text.ts'
@@ -90,9 +91,12 @@ describe('element edits', () => {
     expect(splitElementPath('body.Topics')).toBeNull()
   })
 
-  it('does not move beyond either end', () => {
-    expect(moveElement('body.Topics[0]', -1, 2)).toBeNull()
-    expect(moveElement('body.Topics[1]', 1, 2)).toBeNull()
+  it('does not move beyond either end', async () => {
+    const layout = frame('OffsetDelete', 0, 'smallest')
+    const host = { edit: () => expect.fail('It was moved') } as unknown as EditorHost
+    const path = 'body.Topics[0]'
+    expect([layout.row(path) > 0, layout.row('body.Topics[1]')]).toEqual([true, -1])
+    for (const by of [-1, 1] as const) await move(host, { layout, row: layout.row(path), path }, by)
   })
 
   it.each([

@@ -1,14 +1,18 @@
-/** What an editor needs from the tree or Fields view that contains it. */
+/** What editors and editing commands need from the tree, Fields view or comparison that contains them. */
 import { createContext, useContext, type KeyboardEvent, type MouseEvent } from 'react'
 import type { Edit, Value } from '../../../codec/index.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
 import { markSelectionIncidental } from '../../document/selection.ts'
 import { isCharacter } from '../../ui/keys.ts'
 
 export interface EditorHost {
+  readonly document: ByteDocument
   /** Sets the value at a path; resolves when it is shown or refused. */
   set(path: string, value: Value): Promise<void>
   /** Makes an edit, and then selects `thenSelect` if that path exists. */
   edit(edit: Edit, thenSelect?: string): Promise<void>
+  /** Shows the new content at `path`, and focuses its first input. Returns whether it has one. */
+  editFirstValue(path: string): boolean
   /** Returns the focus to the host. With `by`, it also moves to the next or previous row. */
   leaveEditor(by?: 1 | -1): void
   /** Moves the focus to the next editor, or with -1 the previous one. Returns its path; undefined at the end. */

@@ -13,7 +13,7 @@ import {
   type ResolvedType,
   type Value,
 } from '../../../codec/index.ts'
-import { duplicateElement, siblingPath } from './element-edits.ts'
+import { duplicateElement, siblingPath } from './edit-commands.ts'
 
 const UNKNOWN = [
   { tag: 1000, data: Uint8Array.of(1, 2, 3) },

@@ -24,7 +24,7 @@ export interface FieldsState {
   readonly setEditing: (path: string | undefined) => void
 }
 
-export class FieldCommands implements EditorHost, edits.EditingView {
+export class FieldCommands implements EditorHost {
   #state!: FieldsState
 
   constructor(readonly document: ByteDocument) {}

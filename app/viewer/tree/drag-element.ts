@@ -1,7 +1,6 @@
 /** Reorders an element within its list by dragging. */
 import type { PointerEvent } from 'react'
-import { moveTo } from '../editors/edit-commands.ts'
-import { splitElementPath } from '../editors/element-edits.ts'
+import { moveTo, splitElementPath } from '../editors/edit-commands.ts'
 import type { FlatTree } from './flat-tree.ts'
 import type { TreeCommands } from './tree-commands.ts'
 

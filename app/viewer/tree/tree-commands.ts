@@ -10,7 +10,6 @@ import { viewStore } from '../../ui/view-store.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
 import * as edits from '../editors/edit-commands.ts'
 import { editorOf, type RowEditor } from '../editors/edit-kind.ts'
-import { splitElementPath } from '../editors/element-edits.ts'
 import { addTagged } from '../editors/new-value.ts'
 import { findFirstValue, finishElement } from '../editors/new-element.ts'
 import { focusAndSelect } from '../editors/type-to-edit.ts'
@@ -53,7 +52,7 @@ export function entryEditor(
 
 /** The list that an entry is, or else the one that it is an element of. */
 const findList = (flat: FlatTree, entry: number): string | undefined =>
-  listOf(flat, entry)?.path ?? splitElementPath(flat.path(entry))?.list
+  listOf(flat, entry)?.path ?? edits.splitElementPath(flat.path(entry))?.list
 
 /** The tree as it was last rendered, and the setters that commands use. */
 export interface TreeView {
@@ -71,7 +70,7 @@ export interface TreeView {
   readonly scrollTo: (entry: number) => void
 }
 
-export class TreeCommands implements EditorHost, edits.EditingView {
+export class TreeCommands implements EditorHost {
   /** The path whose editor gets the focus as soon as it mounts. */
   #wanted: string | null = null
 
@@ -273,7 +272,7 @@ export class TreeCommands implements EditorHost, edits.EditingView {
       const { layout, path } = addressOf(flat, entry)
       const absent = flat.absent(entry)
       if (absent) return edits.insert(this, layout, addTagged(path, absent), path)
-      const [element, list] = [splitElementPath(path), chosenList ?? findList(flat, entry)]
+      const [element, list] = [edits.splitElementPath(path), chosenList ?? findList(flat, entry)]
       // For an element that is not a list itself, the new element comes right after it.
       if (list !== undefined)
         await edits.add(this, layout, list, list === element?.list ? element.index + 1 : undefined)
