@@ -68,6 +68,7 @@ const WITHOUT_THEIR_CAUSE: Readonly<Record<string, string>> = {
   // A batch is resent after no response, and the offsets that refute a copy are cut off.
   'log-truncated': 'duplicate-records',
   // The broker refuses connections, and its stop is cut off.
+  'coordinator-dies': 'advertised-listener-unreachable',
   'zookeeper-stop': 'advertised-listener-unreachable',
 }
 

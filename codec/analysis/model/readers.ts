@@ -216,9 +216,13 @@ export class Reader {
 }
 
 /** The offset up to which the reader can read, if known. */
-export function readableEnd({ partition, isReadCommitted, fetching }: Reader): number | undefined {
+export function readableEnd({ client, partition, isReadCommitted, fetching }: Reader): number | undefined {
   if (isReadCommitted) return partition.lastStableOffset.value
-  return fetching.stalledAt === partition.highWatermark.value ? fetching.stalledAt : partition.logEndOffset.value
+  const highWatermark = partition.highWatermark.value
+  // A fetch session that is older than the capture never mentions a high watermark that stands.
+  const mayStandUnseen =
+    highWatermark === undefined && partition.acknowledged?.acks === 1 && client.activity.lastOlderFetch > -Infinity
+  return mayStandUnseen || fetching.stalledAt === highWatermark ? highWatermark : partition.logEndOffset.value
 }
 
 export function readersOf(partition: Partition, client: Client): Reader[] {

@@ -134,6 +134,15 @@ describe('a high watermark that stands', () => {
     }
     expect(play({ seconds: 20, before: (link) => startAtEnd(link, 0), read }).findings()).toEqual([`warning ${CODE}`])
   })
+
+  it('blames no consumer whose fetch session is older than the capture, and so hides it', () => {
+    const read: Script['read'] = (link, ms, second) => {
+      inSession()!(link, ms, second + 50)
+      commit(link, ms + 10, 30)
+    }
+    expect(play({ seconds: 20, read }).findings()).toEqual([])
+    expect(play({ seconds: 20, read: (link, ms) => commit(link, ms, 30) }).findings()).toEqual(['warning consumer-lag'])
+  })
 })
 
 it.each<[string, Script]>([

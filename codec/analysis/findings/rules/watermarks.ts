@@ -8,7 +8,7 @@ import type { Reader } from '../../model/readers.ts'
 import type { Sight } from '../../model/sight.ts'
 import { MIN_STANDSTILL_MICROS, type Standstill, type Waiter } from '../../model/standstills.ts'
 import { type Span, spanOfAll } from '../episodes.ts'
-import { type Claim, inFrame, sentences, step } from '../evidence.ts'
+import { type Claim, inFrame, step } from '../evidence.ts'
 import type { RuleResult } from '../finding.ts'
 import { formatSeveral } from '../joined-finding.ts'
 import { describeEach, type FindingRule, formatPartitions, lengthOf } from '../rule.ts'
@@ -105,10 +105,8 @@ export function claimStandstills(all: readonly SeenStandstill[]): Claim | undefi
   return step('The high watermark stands', text, last, waiters[0]!.shown, ...(shortage?.proofs ?? []))
 }
 
-const BRING_BACK =
-  'Since Kafka 3.7, the high watermark stands while the ISR is below that minimum, although writes with acks=1 succeed. Find out whether the other replicas are down or behind, and bring them back.'
-const CHECK_FOLLOWERS =
-  'The capture does not show why. Look for a follower that is down or behind: kafka-topics.sh --describe shows the ISR.'
+const ADVICE =
+  'The high watermark waits for each follower in the ISR. Since Kafka 3.7, it also stands while the ISR is below its minimum size. Find the replica that is down or behind, and bring it back: kafka-topics.sh --describe shows the ISR.'
 
 function describeStandstills({ list }: ClusterModel, all: readonly SeenStandstill[]): RuleResult {
   const example = chooseExample(all)
@@ -132,8 +130,8 @@ function describeStandstills({ list }: ClusterModel, all: readonly SeenStandstil
     targets: all.map((one) => one.partition),
     ...spanOfAll(all),
     alike: {},
-    what: `${formatStandstills(all)} ${waited} there, while the log grew to offset ${last.end}. ${sentences([shortage])}`.trimEnd(),
-    advice: shortage ? BRING_BACK : CHECK_FOLLOWERS,
+    what: `${formatStandstills(all)} ${waited} there, while the log grew to offset ${last.end}. ${shortage?.text ?? 'The capture does not show why.'}`,
+    advice: ADVICE,
     evidence: [
       step(
         'The leader acknowledges records',
