@@ -1,6 +1,5 @@
 /** Bytes to a Value, for a program that needs no layout. Setting one up takes most of the time for a small message. */
 import { int16At, int32At } from '../bytes/numbers.ts'
-import { plainBytes } from '../bytes/plain-bytes.ts'
 import { getApi } from '../catalog/apis.ts'
 import { DirectReader } from '../message/read-directly.ts'
 import { resolveMessage } from '../schema/resolve.ts'
@@ -17,17 +16,21 @@ import { valueOf } from './value-of.ts'
  */
 export function messageValue(schema: MessageSchema, version: number, bytes: Uint8Array): Value {
   const message = resolveMessage(schema, version)
-  const input = new DirectReader(plainBytes(bytes))
-  const value = input.read(message)
-  return value !== undefined && input.at === input.bytes.length ? value : valueOf(decodeMessage(schema, version, bytes))
+  if (bytes instanceof Uint8Array) {
+    const input = new DirectReader(bytes)
+    const value = input.read(message)
+    if (value !== undefined && input.at === bytes.length) return value
+  }
+  return valueOf(decodeMessage(schema, version, bytes))
 }
 
 /** The same as `valueOf(decodeFrame(bytes, context))`. */
 export const frameValue = (bytes: Uint8Array, context: FrameContext = { side: 'request' }): Value =>
-  readUsualFrame(plainBytes(bytes), context) ?? valueOf(decodeFrame(bytes, context))
+  readUsualFrame(bytes, context) ?? valueOf(decodeFrame(bytes, context))
 
 /** Undefined if the frame or its context is unusual in any way. */
 export function readUsualFrame(bytes: Uint8Array, context: FrameContext): Value | undefined {
+  if (!(bytes instanceof Uint8Array)) return undefined
   const { side, hasSize = true, hasHeader = true, headerVersion, sizeWidth, holes } = context
   if (!SIDES.includes(side) || (headerVersion ?? sizeWidth ?? holes) !== undefined) return undefined
   const start = hasSize ? 4 : 0

@@ -2,7 +2,6 @@
  * Reads a usual message straight to its Value, with functions that are made once for each struct, as the encoder's are.
  * It judges nothing: at anything unusual it gives up, and the decoder reads the message and names the problem.
  */
-import { int16At, int32At } from '../bytes/numbers.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
 import { uuidText } from '../bytes/uuid.ts'
 import type { ResolvedField, ResolvedStruct, ResolvedType, Value } from '../schema/types.ts'
@@ -14,14 +13,17 @@ const UNUSUAL = new Error('unusual')
 const MAX_SHORT_TEXT = 24
 /** Four bytes of a varint. A longer one is beyond any frame, or not minimal. */
 const MAX_VARINT_BITS = 28
-/** Making a DataView of the input would take as long as reading a small message. */
-const WIDE = new DataView(new ArrayBuffer(8))
 
 export class DirectReader {
+  readonly view: DataView
+
+  /** A Buffer will do, because no value shares memory with it. */
   constructor(
     readonly bytes: Uint8Array,
     public at = 0,
-  ) {}
+  ) {
+    this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
+  }
 
   /** Undefined if it is unusual in any way. */
   read(struct: ResolvedStruct): Value | undefined {
@@ -42,14 +44,7 @@ export class DirectReader {
   /** An int16 or an int32. */
   integer(width: number): number {
     const at = this.take(width)
-    return width === 2 ? int16At(this.bytes, at) : int32At(this.bytes, at)
-  }
-
-  wide(): DataView {
-    const at = this.take(8)
-    WIDE.setInt32(0, int32At(this.bytes, at))
-    WIDE.setInt32(4, int32At(this.bytes, at + 4))
-    return WIDE
+    return width === 2 ? this.view.getInt16(at) : this.view.getInt32(at)
   }
 
   uvarint(): number {
@@ -130,13 +125,13 @@ function tagsReader({ tagged }: ResolvedStruct): (input: DirectReader, values: R
 
 const SCALARS: Partial<Record<ResolvedType['kind'], Read>> = {
   bool: (input) => input.bytes[input.take(1)] !== 0,
-  int8: (input) => (input.bytes[input.take(1)]! << 24) >> 24,
+  int8: (input) => input.view.getInt8(input.take(1)),
   int16: (input) => input.integer(2),
   uint16: (input) => input.integer(2) & 0xffff,
   int32: (input) => input.integer(4),
   uint32: (input) => input.integer(4) >>> 0,
-  int64: (input) => input.wide().getBigInt64(0),
-  float64: (input) => input.wide().getFloat64(0),
+  int64: (input) => input.view.getBigInt64(input.take(8)),
+  float64: (input) => input.view.getFloat64(input.take(8)),
   uuid: (input) => uuidText(input.bytes.subarray(input.take(16), input.at)),
 }
 
@@ -177,7 +172,7 @@ function valueReader(type: ResolvedType, field: ResolvedField, nullable: boolean
 function readInt32s(input: DirectReader, length: number): Value {
   if (length <= 0) return length < 0 ? null : []
   const numbers = new Array<number>(length)
-  for (let i = 0, at = input.take(4 * length); i < length; i++, at += 4) numbers[i] = int32At(input.bytes, at)
+  for (let i = 0, at = input.take(4 * length); i < length; i++, at += 4) numbers[i] = input.view.getInt32(at)
   return numbers
 }
 
