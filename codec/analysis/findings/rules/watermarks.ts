@@ -82,7 +82,7 @@ function chooseExample(all: readonly SeenStandstill[]): SeenStandstill {
 }
 
 /** What the producers were told, and what became of it. */
-export function formatStandstills(all: readonly SeenStandstill[]): string {
+function formatStandstills(all: readonly SeenStandstill[]): string {
   const example = chooseExample(all)
   const writers = formatSeveral(
     all.flatMap((one) => [...one.writers.keys()].map(({ name }) => name)),
