@@ -109,10 +109,10 @@ it('agrees on any message', () => {
 it('agrees with any options', () => {
   const anyOptions = fc.record(
     {
-      hasSize: fc.boolean(),
-      hasHeader: fc.boolean(),
-      headerVersion: fc.constantFrom(0, 1),
-      sizeWidth: fc.constantFrom(2, 4, 8),
+      hasSize: fc.constantFrom(true, false, null, 0),
+      hasHeader: fc.constantFrom(true, false, null),
+      headerVersion: fc.constantFrom(0, 1, null),
+      sizeWidth: fc.constantFrom(2, 4, 8, null),
       holes: fc.constant([{ at: 9 }]),
       apiKey: fc.constantFrom(undefined, 18, 999),
       version: fc.constantFrom(undefined, 0, 1.5, 99),
@@ -130,6 +130,12 @@ it('agrees with any options', () => {
     for (const bytes of [frame, frame.subarray(4), bare]) expectSameFrame(bytes, context)
   })
   fc.assert(property, { numRuns: runs(4000) })
+})
+
+it('agrees on options that are inherited or missing', () => {
+  const context = { side: 'response', apiKey: 12, version: 0 } as const
+  const bytes = encodeFrame({ ...context, body: {} })
+  for (const odd of [Object.create(context), null]) expectSameFrame(bytes, odd)
 })
 
 it.each(someOf(ALL_CAPTURES))('agrees on the frames of %s, and on damaged copies', async (name) => {

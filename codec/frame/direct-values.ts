@@ -29,10 +29,13 @@ export const frameValue = (bytes: Uint8Array, context: FrameContext = { side: 'r
   readUsualFrame(bytes, context) ?? valueOf(decodeFrame(bytes, context))
 
 /** Undefined if the frame or its context is unusual in any way. */
-export function readUsualFrame(bytes: Uint8Array, context: FrameContext): Value | undefined {
+export function readUsualFrame(bytes: Uint8Array, given: FrameContext): Value | undefined {
   if (!(bytes instanceof Uint8Array)) return undefined
+  // The decoder also works with a copy, which has no inherited properties.
+  const context = { ...given }
   const { side, hasSize = true, hasHeader = true, headerVersion, sizeWidth, holes } = context
-  if (!SIDES.includes(side) || (headerVersion ?? sizeWidth ?? holes) !== undefined) return undefined
+  const hasRareOption = headerVersion !== undefined || sizeWidth !== undefined || holes !== undefined
+  if (!SIDES.includes(side) || hasRareOption || typeof hasSize !== 'boolean') return undefined
   const start = hasSize ? 4 : 0
   const namesApi = side === 'request' && hasHeader
   if (bytes.length < start + (namesApi ? 4 : 0) || (hasSize && int32At(bytes, 0) !== bytes.length - 4)) return undefined

@@ -155,6 +155,13 @@ describe('batches()', () => {
     expect(await listOffsets(set)).toEqual(bases.map((base) => [base, base + 1n]))
   })
 
+  it('can be looped over twice, as the records can', async () => {
+    const batches = recordsIn(await batchAt(0n)).batches()
+    const lengths: number[] = []
+    for (const loop of [batches, batches]) for await (const records of loop) lengths.push(records.length)
+    expect(lengths).toEqual([2, 2])
+  })
+
   it('leaves out control batches and a truncated one, and throws at a corrupt one', async () => {
     const [first, control, last] = await Promise.all([batchAt(0n), batchAt(2n, { attributes: CONTROL }), batchAt(4n)])
     expect(await listOffsets(concat([first, control, last.subarray(0, -1)]))).toEqual([[0n, 1n]])

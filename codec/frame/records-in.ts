@@ -75,7 +75,7 @@ export function recordsIn(bytes: Uint8Array | null | undefined, options: Records
   }
   return {
     truncatedBytes: isTruncated ? rest.length : 0,
-    batches,
+    batches: () => ({ [Symbol.asyncIterator]: batches }),
     async *[Symbol.asyncIterator]() {
       for await (const records of batches()) for (const record of records) yield record
     },
