@@ -5,10 +5,12 @@
 import type { Range } from '../bytes/range.ts'
 import { extentOf } from './claims.ts'
 import type { InputChunk, InputForm, ParsedInput } from './parsed-input.ts'
-import { resemblesFrame } from './proof.ts'
+import { PROOF, proofOf } from './proof.ts'
+import { isLabelledAsBytes, isLabelledAsId } from './prose/not-bytes.ts'
 import { isStructured } from './rank-readings.ts'
 import { mayBeFrame } from './read-all.ts'
 import type { SourceText } from './source-text.ts'
+import { repeatsCorrelationId } from './whole-frames.ts'
 
 /** Forms that can have a frame on each line. */
 export const LINE_FORMS = /^(?:hex|hex-in-text|base64|base64url|escapes|node-buffer.*|.*-(?:list|literal|string))$/
@@ -45,11 +47,15 @@ export class Strays {
   #isUnlikeFrame(source: SourceText, chunk: InputChunk, form: InputForm): boolean {
     if (isStructured(chunk) || !LINE_FORMS.test(form)) return false
     const recent = this.#recentFrames
-    if (resemblesFrame(chunk.bytes)) {
-      if (recent.push(chunk) > MAX_RECENT_FRAMES) recent.shift()
+    const { start } = extentOf(chunk)
+    // An id or a histogram can begin with zeros, and then with about its length.
+    const isLikelyNumber =
+      isLabelledAsId(source.text, start) || (form === 'decimal-list' && !isLabelledAsBytes(source.text, start))
+    if (proofOf(chunk.bytes) >= (isLikelyNumber ? PROOF.header : PROOF.zeroHeader)) {
+      if (recent.push({ ...chunk, form }) > MAX_RECENT_FRAMES) recent.shift()
       return false
     }
-    const { start } = extentOf(chunk)
+    if (isLikelyNumber) return !recent.some((one) => one.form === form && repeatsCorrelationId(one.bytes, chunk.bytes))
     const isCalledValue = VALUE_LABEL.test(source.text.slice(Math.max(0, start - LABEL_LENGTH), start))
     return !isCalledValue && !mayBeFrame(source, chunk, form, recent)
   }
