@@ -28,11 +28,11 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   ],
   'below-minimum': [
     'warning high-watermark-stalled',
-    /^Consumers could not get \d+ records .* levels-0 stood at 30 .* chart and siren waited .* min\.insync\.replicas/,
+    /^Consumers could not get \d+ acknowledged records .* levels-0 stayed at 30 .* chart and siren waited .* min\.insync\.replicas/,
   ],
   'below-minimum-outage': [
     'warning broker-down',
-    /^Broker 3 .* could not get \d+ records acknowledged to gauge .* flows-0 stood .* min\.insync\.replicas/,
+    /^Broker 3 .* could not get \d+ acknowledged records that gauge .* flows-0 stayed .* lacked broker 3.* min\.insync\.replicas/,
   ],
   'blocked-loop': ['error session-timed-out', /^thumbnailer-b was removed .* 3 times.* session timeout of 6\.0 s/],
   'broker-frozen': ['warning slow-broker', /^Broker 2 stalled for 4\.8 s/],
@@ -67,7 +67,7 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   'consumer-lag': ['warning consumer-lag', /^click-sink falls behind on clicks: its lag grew from 350 to 2,180/],
   'consumer-lag-go': ['warning consumer-lag', /^kgo falls behind .* It reads 10 records a second/],
   'consumer-lag-java': ['warning consumer-lag', /^scan-sink falls behind on scans/],
-  'coordinator-dies': ['warning broker-down', /^(?!.*replicas)Broker 2 .* It was the transaction coordinator/],
+  'coordinator-dies': ['warning broker-down', /^(?!.*replicas)Broker 2 .* The broker was the transaction coordinator/],
   'dead-consumer': [
     'warning consumer-stalled',
     /^analytics stopped fetching clicks-0, .* by 26\.5 s.* 514 offsets are waiting/,
@@ -127,7 +127,7 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   'topic-recreated': ['warning topic-deleted', /^terraform deleted stock at 14\.6 s.* exists again/],
   'watermark-stands': [
     'warning high-watermark-stalled',
-    /^Consumers could not get 96 records .* stood at 33 .* alarm and dashboard waited .* min\.insync\.replicas/,
+    /^Consumers could not get 96 acknowledged records .* stayed at 33 .* alarm and dashboard waited .* min\.insync\.replicas/,
   ],
   'zombie-producer': [
     'error producer-fenced',

@@ -141,11 +141,11 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
     api: 'Produce',
     routine: 'often-routine',
     meaning:
-      'The transaction coordinator did not confirm this transaction to the partition’s leader. No replica need be missing: the leader responds with this code only because every producer retries it. Nothing was written. The underlying error arose between the two brokers.',
+      'The transaction coordinator did not confirm this transaction to the partition’s leader. Despite its name, the error does not mean that replicas are missing: Kafka uses this code so that the producer retries. Nothing was written. The underlying error arose between the two brokers.',
     causes: [
       {
         title: 'The coordinator’s broker is down, or the leader cannot reach it',
-        detail: 'The underlying error is then NETWORK_EXCEPTION. Check that broker.',
+        detail: 'The underlying error is then NETWORK_EXCEPTION. Look for a broker that is down.',
       },
       {
         title: 'The coordinator has moved, or is still loading',

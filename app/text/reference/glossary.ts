@@ -45,7 +45,7 @@ export const GLOSSARY: Readonly<Record<string, string>> = {
   Generation:
     'The number of a classic group’s rebalance. Members send it with heartbeats and commits, and a member that is still in the group gets ILLEGAL_GENERATION for an old one. A member that was removed gets UNKNOWN_MEMBER_ID.',
   'High watermark':
-    'The offset before which all in-sync replicas have every record. Consumers cannot read past it. Since Kafka 3.7, it stands while fewer than min.insync.replicas are in sync.',
+    'The offset before which all in-sync replicas have every record. Consumers cannot read past it. Since Kafka 3.7, it does not advance while fewer than min.insync.replicas are in sync.',
   'Idempotent producer':
     'A producer that marks its batches with a producer id, an epoch and a sequence number, so that retries create no duplicates (KIP-98).',
   'In-sync replicas': 'The ISR: the leader of a partition and the followers that keep up with it.',

@@ -25,7 +25,8 @@ interface Ack extends FieldRef {
 
 /** What a consumer has seen of a standstill. */
 export interface Waiter {
-  /** The latest response that had the high watermark. In a fetch session, later ones omit the partition. */
+  /** The first and the latest response that had the high watermark. In a fetch session, later ones omit the partition. */
+  readonly firstShown: FieldRef
   readonly shown: FieldRef
   readonly shownAt: Micros
   /** The latest response that left it waiting. */
@@ -143,7 +144,8 @@ export class Standstills {
     for (const [client, response] of backlog.writers)
       if (response >= standstill.first.frame) standstill.writers.set(client, response)
     const shown = { frame: cursor.shownIn, field: 'HighWatermark', place: cursor.shownPlace }
-    setBounded(standstill.waiters, reader, { shown, shownAt: cursor.shownAt, last: frame.index, end })
+    const firstShown = standstill.waiters.get(reader)?.firstShown ?? shown
+    setBounded(standstill.waiters, reader, { firstShown, shown, shownAt: cursor.shownAt, last: frame.index, end })
     if (hasShortIsr(partition) && end - partition.isr.time >= ISR_LEAD_MICROS) standstill.shortIsr = partition.isr.at()
     if (end - standstill.first.time < MIN_STANDSTILL_MICROS) return
     reader.fetching.stalledAt = highWatermark

@@ -80,7 +80,7 @@ export const describeHarm = ({ short, unverified, standstills }: HarmToWrites): 
   unverified.length > 0 &&
     step(
       'Transactions cannot be verified',
-      `It was the transaction coordinator, which is likely why writes to ${namesOf(unverified)} were refused: a leader verifies each transaction with its coordinator.`,
+      `The broker was the transaction coordinator, which is likely why writes to ${namesOf(unverified)} were refused: a leader verifies each transaction with its coordinator.`,
       ...unverified,
     ),
 ]

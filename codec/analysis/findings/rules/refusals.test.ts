@@ -52,7 +52,9 @@ const UNPROVEN: [string, Script][] = [
 it.each(UNPROVEN)('claims no lack of replicas if the coordinator is gone, and %s', { tags: 'slow' }, (_, script) => {
   const findings = play(script)
   expect(findings).toMatchObject([{ code: 'broker-down', severity: 'warning' }])
-  expect(findings[0]!.message).toMatch(/^(?!.*replicas).*It was the transaction coordinator, which is likely why/)
+  expect(findings[0]!.message).toMatch(
+    /^(?!.*replicas).*The broker was the transaction coordinator, which is likely why/,
+  )
 })
 
 it.each<[string, Script]>([

@@ -79,11 +79,11 @@ const inSession =
 describe('a high watermark that stands', () => {
   function expectOne(size: number): void {
     const { findings } = play({ isr: [1] }, size).summary()
-    expect(findings).toMatchObject([{ code: CODE, severity: 'warning', outcome: 'open', cause: null }])
+    expect(findings).toMatchObject([{ code: CODE, severity: 'warning', outcome: 'open', cause: null, count: 1 }])
     expect(findings[0]!.clients).toHaveLength(2 * size)
-    expect(findings[0]!.message).toContain(`could not get ${(80 * size).toLocaleString('en')} records`)
+    expect(findings[0]!.message).toContain(`could not get ${(80 * size).toLocaleString('en')} acknowledged records`)
     expect(findings[0]!.message).toMatch(
-      /stood at 30 for 7\.1 s.* only broker 1, likely fewer than min\.insync\.replicas/,
+      /stayed at 30 for 7\.1 s.* lacked brokers 2, 3\. That left 1 of 3 replicas in sync, likely fewer than min\.insync\.replicas/,
     )
   }
 
@@ -99,7 +99,9 @@ describe('a high watermark that stands', () => {
   })
 
   it.each([[[1, 2, 3]], [undefined]])('does not name the minimum with the ISR %j', (isr) => {
-    expect(messageOf(play({ isr }))).toMatch(/^Consumers could not get 80 records(?!.*min\.insync).*does not show why/)
+    expect(messageOf(play({ isr }))).toMatch(
+      /^Consumers could not get 80 acknowledged records(?!.*min\.insync).*does not show why/,
+    )
   })
 
   it('names the minimum if writes with acks=all are refused', () => {
@@ -119,12 +121,13 @@ describe('a high watermark that stands', () => {
   })
 
   it('is found behind the position of a consumer, as after an election', () => {
-    expect(messageOf(play({ read: (link, ms) => fetch(link, ms, 30, 29) }))).toContain('stood at 29')
+    expect(messageOf(play({ read: (link, ms) => fetch(link, ms, 30, 29) }))).toContain('stayed at 29')
   })
 
   it('has delayed the records if they arrive in the end', () => {
     const read: Script['read'] = (link, ms, second) => fetch(link, ms, 30, second < 7 ? 30 : 110)
     expect(play({ read }).summary().findings).toMatchObject([{ code: CODE, outcome: 'delayed' }])
+    expect(messageOf(play({ read }))).toContain('until the high watermark advanced')
   })
 
   it('blames no consumer for its start or its commits', () => {
@@ -210,7 +213,9 @@ describe('with an outage', () => {
     crash(scene, 3, 1000)
     play({ from: 1100, isr: [1] }, size, scene)
     expect(causesOf(scene)).toMatchObject([{ code: 'broker-down', severity: 'warning' }])
-    expect(messageOf(scene)).toMatch(new RegExp(`could not get ${80 * size} records.*min\\.insync\\.replicas`))
+    expect(messageOf(scene)).toMatch(
+      new RegExp(`could not get ${80 * size} acknowledged records.*min\\.insync\\.replicas`),
+    )
     expect(scene.findings()).toContain(`effect ${CODE}`)
   })
 

@@ -47,9 +47,15 @@ export function listStandstills(model: ClusterModel, sight: Sight): SeenStandsti
 /** The minimum is in no frame of a producer or consumer. */
 function claimShortIsr({ partition: { name, replicas = [] }, shortIsr }: Standstill): Claim | undefined {
   if (!shortIsr) return undefined
-  const inSync = `${shortIsr.value.length > 1 ? 'brokers' : 'broker'} ${formatNames(shortIsr.value.map(String))}`
-  const text = `Of the ${replicas.length} replicas of ${name}, the ISR had only ${inSync}, likely fewer than min.insync.replicas.`
-  return step('The ISR is short', text, shortIsr)
+  const missing = replicas.filter((node) => !shortIsr.value.includes(node)).map(String)
+  const lacked = `${missing.length > 1 ? 'brokers' : 'broker'} ${formatNames(missing)}`
+  const text = `The ISR of ${name} lacked ${lacked}. That left ${shortIsr.value.length} of ${replicas.length} replicas in sync, likely fewer than min.insync.replicas.`
+  return step(
+    'The ISR is short',
+    text,
+    shortIsr,
+    shortIsr.field === 'IsrNodes' && { ...shortIsr, field: 'ReplicaNodes' },
+  )
 }
 
 export const highWatermarkStalled: FindingRule = ({ model }) => ({
@@ -89,48 +95,54 @@ function formatStandstills(all: readonly SeenStandstill[]): string {
     'client',
   )
   const partitions = unique(all.map(({ partition }) => partition))
-  const stood = `${example.partition.name} stood at ${example.highWatermark} for ${formatDuration(lengthOf(example))}`
+  partitions.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+  const stayed = `${example.partition.name} stayed at ${example.highWatermark} for ${formatDuration(lengthOf(example))}`
   const why =
     partitions.length > 1
-      ? `the high watermark stood in ${formatPartitions(partitions)}. That of ${stood}`
-      : `the high watermark of ${stood}`
-  return `Consumers could not get ${formatCount(countRecords(all), 'record')} acknowledged to ${writers} with acks=1: ${why}.`
+      ? `the high watermark did not advance in ${formatPartitions(partitions)}. That of ${stayed}`
+      : `the high watermark of ${stayed}`
+  return `Consumers could not get ${formatCount(countRecords(all), 'acknowledged record')} that ${writers} wrote with acks=1: ${why}.`
 }
 
 /** For a broker's outage that has caused them. */
 export function claimStandstills(all: readonly SeenStandstill[]): Claim | undefined {
   if (all.length === 0) return undefined
-  const { last, waiters, shortage } = chooseExample(all)
+  const { start, last, waiters, shortage } = chooseExample(all)
   const text = `${formatStandstills(all)}${shortage ? ` ${shortage.text}` : ''}`
-  return step('The high watermark stands', text, last, waiters[0]!.shown, ...(shortage?.proofs ?? []))
+  // A response from before the outage would put this step ahead of its cause.
+  const waiter = waiters[0]!
+  const waiting = waiter.shownAt >= start ? waiter.shown : inFrame(waiter.last, 'body.Responses')
+  return step('The high watermark stalls', text, last, waiting, ...(shortage?.proofs ?? []))
 }
 
 const ADVICE =
-  'The high watermark waits for each follower in the ISR. Since Kafka 3.7, it also stands while the ISR is below its minimum size. Find the replica that is down or behind, and bring it back: kafka-topics.sh --describe shows the ISR.'
+  'The high watermark waits for all in-sync replicas (the ISR). Since Kafka 3.7, it also waits while they are fewer than the topic requires. Find the replica that is down or behind, and bring it back: kafka-topics.sh --describe shows the ISR.'
 
 function describeStandstills({ list }: ClusterModel, all: readonly SeenStandstill[]): RuleResult {
   const example = chooseExample(all)
   const { partition, highWatermark, first, last, shortage } = example
   const waiter = example.waiters[0]!
   const waiters = [example, ...all].flatMap((one) => one.waiters)
-  const waited = `${formatSeveral(
+  const consumers = formatSeveral(
     waiters.map(({ reader }) => reader.client.name),
     'consumer',
-  )} waited`
+  )
   const isOver = ({ partition: { highWatermark: now }, highWatermark: then }: SeenStandstill): boolean =>
     (now.value ?? -1) > then
   const omission =
     waiter.shown.frame === waiter.last
       ? ''
       : ' In a fetch session, a response omits the partitions in which nothing has changed.'
+  const hasEnded = all.every(isOver)
+  const waited = `The log grew to offset ${last.end} while ${consumers} waited${hasEnded ? ', until the high watermark advanced' : ''}.`
   return {
     severity: 'warning',
-    outcome: all.every(isOver) ? 'delayed' : 'open',
+    outcome: hasEnded ? 'delayed' : 'open',
     subject: { kind: 'partition', name: partition.name },
     targets: all.map((one) => one.partition),
     ...spanOfAll(all),
     alike: {},
-    what: `${formatStandstills(all)} ${waited} there, while the log grew to offset ${last.end}. ${shortage?.text ?? 'The capture does not show why.'}`,
+    what: `${formatStandstills(all)} ${waited} ${shortage?.text ?? 'The capture does not show why it stalled.'}`,
     advice: ADVICE,
     evidence: [
       step(
@@ -142,12 +154,12 @@ function describeStandstills({ list }: ClusterModel, all: readonly SeenStandstil
       step(
         'A consumer waits at the high watermark',
         `${waiter.reader.client.name} has reached the high watermark, ${highWatermark}. Consumers get no record from there on.`,
-        waiter.shown,
+        waiter.firstShown,
       ),
       shortage,
       step(
-        'The high watermark stands',
-        `After ${formatDuration(lengthOf(example))}, the log ends at ${last.end}, and the consumer still gets nothing.${omission}`,
+        'The high watermark stalls',
+        `After ${formatDuration(lengthOf(example))}, the log ends at ${last.end}, but ${waiter.reader.client.name} gets none of the new records.${omission}`,
         omission ? inFrame(waiter.last, 'body.Responses') : waiter.shown,
         last,
       ),
@@ -157,7 +169,10 @@ function describeStandstills({ list }: ClusterModel, all: readonly SeenStandstil
       ...waiters.map((one) => one.last),
       ...all.flatMap((one) => [...one.writers.values()]),
     ]),
-    count: all.length,
+    count: maxBy(
+      groupBy(all, (one) => one.partition),
+      ({ length }) => length,
+    ).length,
     path: fieldPath(list, waiter.shown),
   }
 }
