@@ -135,7 +135,7 @@ it('agrees with any options', () => {
 it('agrees on options that are inherited or missing', () => {
   const context = { side: 'response', apiKey: 12, version: 0 } as const
   const bytes = encodeFrame({ ...context, body: {} })
-  for (const odd of [Object.create(context), null]) expectSameFrame(bytes, odd)
+  for (const odd of [Object.create(context), null]) expectSameFrame(bytes, odd as FrameContext)
 })
 
 it.each(someOf(ALL_CAPTURES))('agrees on the frames of %s, and on damaged copies', async (name) => {
