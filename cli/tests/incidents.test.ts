@@ -28,7 +28,7 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   ],
   'below-minimum': [
     'warning high-watermark-stalled',
-    /^Consumers could not get \d+ acknowledged records .* levels-0 stayed at 30 .* chart and siren waited .* min\.insync\.replicas/,
+    /^Consumers could not get \d+ acknowledged records .* levels-0 stayed at 30 .* chart and siren waited\. .* min\.insync\.replicas/,
   ],
   'below-minimum-outage': [
     'warning broker-down',
@@ -127,7 +127,7 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   'topic-recreated': ['warning topic-deleted', /^terraform deleted stock at 14\.6 s.* exists again/],
   'watermark-stands': [
     'warning high-watermark-stalled',
-    /^Consumers could not get 96 acknowledged records .* stayed at 33 .* alarm and dashboard waited .* min\.insync\.replicas/,
+    /^Consumers could not get 96 acknowledged records .* stayed at 33 .* alarm and dashboard waited\. .* min\.insync\.replicas/,
   ],
   'zombie-producer': [
     'error producer-fenced',
