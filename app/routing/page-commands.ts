@@ -9,7 +9,7 @@ export interface PageCommands {
   /** The same for pasted files. */
   readonly pasteFiles?: (files: readonly File[]) => boolean
   /** Takes files that were dropped or pasted, which otherwise open as a new document. */
-  readonly openFiles?: (files: readonly File[]) => void
+  readonly openFiles?: (files: readonly File[]) => Promise<void>
   /** Steps `by` versions up or down. */
   readonly stepVersion?: (by: number) => void
   /** Switches between one side and both. */

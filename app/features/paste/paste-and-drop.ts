@@ -72,10 +72,7 @@ export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => 
 /** Opens text or files as a new paste. On the paste page, a file replaces the text. */
 export async function acceptAndShow(from: string | readonly File[]): Promise<void> {
   const { openFiles } = pageCommands()
-  if (typeof from !== 'string' && openFiles) {
-    openFiles(from)
-    return
-  }
+  if (typeof from !== 'string' && openFiles) return openFiles(from)
   await acceptInput(from, (input) => {
     viewStore.getState().openDialog(null)
     openPaste(input)

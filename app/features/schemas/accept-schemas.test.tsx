@@ -1,5 +1,6 @@
 /** Folders, and files of the same name or id, dropped on the page. */
 import { readFileSync } from 'node:fs'
+import { setTimeout } from 'node:timers/promises'
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, it, onTestFinished } from 'vitest'
 import { listFolder } from '../../../cli/process/folders.mjs'
@@ -48,6 +49,18 @@ it("takes the file of each folder's own ids.json", async () => {
   await drop(readFolder('two-teams'))
   expect(resolve()).toMatchObject({ text: '{"net":100,"tax":19}', match: 'id' })
   expect(messages()).toBe('Added 4 schema files')
+})
+
+it('has added a file that is slow to read when the drop ends', async () => {
+  await open()
+  const file = new File([PRICE], '12.avsc')
+  const later = (blob: Blob) => () => setTimeout(20).then(() => Blob.prototype.arrayBuffer.call(blob))
+  file.slice = (...range) => {
+    const part = File.prototype.slice.apply(file, range)
+    return Object.assign(part, { arrayBuffer: later(part) })
+  }
+  await act(() => acceptAndShow([file]))
+  expect(resolve().match).toBe('id')
 })
 
 it('counts the other JSON of a folder, and does not store it', async () => {

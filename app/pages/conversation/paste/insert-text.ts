@@ -114,8 +114,8 @@ export function appendLines(paste: Paste, lines: string): void {
 }
 
 /** Opens files. One that holds bytes or a text replaces the box's text, as a step that can be undone. */
-export function replaceByFiles(paste: Paste, files: readonly File[]): void {
-  void acceptInput(files, (input) => {
+export function replaceByFiles(paste: Paste, files: readonly File[]): Promise<void> {
+  return acceptInput(files, (input) => {
     viewStore.getState().openDialog(null)
     paste.change({ input, pasted: 'all' })
   })

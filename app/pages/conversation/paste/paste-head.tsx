@@ -93,7 +93,7 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
           </Button>
         )}
         <span className="paste-open">
-          <FileButton variant="quiet" label="A file with bytes" onFiles={(files) => replaceByFiles(paste, files)}>
+          <FileButton variant="quiet" label="A file with bytes" onFiles={(files) => void replaceByFiles(paste, files)}>
             Open file
           </FileButton>
         </span>

@@ -48,7 +48,7 @@ export function BoxFoot() {
         ))}
       </dl>
       <div className="paste-foot">
-        <FileButton variant="line" label="A file with bytes" onFiles={(files) => replaceByFiles(paste, files)}>
+        <FileButton variant="line" label="A file with bytes" onFiles={(files) => void replaceByFiles(paste, files)}>
           Choose files
         </FileButton>
         <span className="paste-drop">Nothing is uploaded. Only this browser stores what you paste, for 30 days.</span>
