@@ -3,6 +3,7 @@
  * that someone pastes, it is worth a guess. Among thousands of lines it is a stray, and gives no frame or record.
  */
 import type { Range } from '../bytes/range.ts'
+import { utf8Decode } from '../bytes/utf8.ts'
 import { extentOf } from './claims.ts'
 import type { InputChunk, InputForm, ParsedInput } from './parsed-input.ts'
 import { PROOF, proofOf } from './proof.ts'
@@ -24,6 +25,9 @@ const MAX_RECENT_FRAMES = 16
 /** Other labels of bytes, such as "got" and "key", also stand before tokens. */
 const VALUE_LABEL = /(?:payload|value|body|bytes|frame|hex)\W{1,6}(?:0x)?$/i
 const LABEL_LENGTH = 16
+/** Padding or a timestamp gives a token one run of zeros. */
+const MIN_ZERO_RUNS = 3
+const MIN_SHARE_OF_ZEROS = 1 / 8
 
 /** Follows the sections of one log. */
 export class Strays {
@@ -49,16 +53,26 @@ export class Strays {
     const recent = this.#recentFrames
     const { start } = extentOf(chunk)
     // An id or a histogram can begin with zeros, and then with about its length.
-    const isLikelyNumber =
-      isLabelledAsId(source.text, start) || (form === 'decimal-list' && !isLabelledAsBytes(source.text, start))
+    const isBareList = form === 'decimal-list' && !isLabelledAsBytes(source.text, start) && !hasWord(chunk.bytes)
+    const isLikelyNumber = isBareList || isLabelledAsId(source.text, start)
     if (proofOf(chunk.bytes) >= (isLikelyNumber ? PROOF.header : PROOF.zeroHeader)) {
       if (recent.push({ ...chunk, form }) > MAX_RECENT_FRAMES) recent.shift()
       return false
     }
     if (isLikelyNumber) return !recent.some((one) => one.form === form && repeatsCorrelationId(one.bytes, chunk.bytes))
     const isCalledValue = VALUE_LABEL.test(source.text.slice(Math.max(0, start - LABEL_LENGTH), start))
-    return !isCalledValue && !mayBeFrame(source, chunk, form, recent)
+    return !isCalledValue && !hasSmallIntegers(chunk.bytes) && !mayBeFrame(source, chunk, form, recent)
   }
+}
+
+/** Such as the name of a topic. Counts seldom spell one. */
+const hasWord = (bytes: Uint8Array): boolean => /[a-z]{5}/.test(utf8Decode(bytes))
+
+/** A body or an assignment has no header that would prove it, but its integers leave zeros. Random bytes have few. */
+function hasSmallIntegers(bytes: Uint8Array): boolean {
+  const zeros = bytes.filter((byte) => byte === 0).length
+  const runs = bytes.filter((byte, at) => byte === 0 && bytes[at - 1] !== 0).length
+  return runs >= MIN_ZERO_RUNS && zeros >= MIN_SHARE_OF_ZEROS * bytes.length
 }
 
 /** A reader joins the hashes of distant lines into one chunk. Adjacent lines, or a very long one, are no token. */
