@@ -82,3 +82,12 @@ it('keeps the order of the lanes, puts each label over its arrow, and gives time
 it('shows the roles of a story', () => {
   expect(textsFromLeft({ ...story, hasRoles: true })).toContain('leader')
 })
+
+it.each([1, 3, 500])('shows all of a note of %i sentences, and its time once', (count) => {
+  const title = Array.from({ length: count }, (_, i) => `The ISR of levels-${i} lacked broker 3 for a while.`).join(' ')
+  const note = { ...arrow({}), kind: 'fold', isOpen: false, title, counts: [] } as const
+  const texts = sequencePicture({ lanes: diagram.lanes, rows: [note] }).shapes.flatMap((one) =>
+    'text' in one ? one.text : [],
+  )
+  expect(texts.slice(diagram.lanes.length).join(' ')).toBe(`1.500 s ${title}`)
+})

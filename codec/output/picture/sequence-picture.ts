@@ -80,10 +80,18 @@ function findGap(lanes: readonly Lane[], row: SequenceRow): number {
   return border >= 0 ? border : Math.min(first + 1, last, lanes.length)
 }
 
+/** A long title, such as the sentence of a finding's step, continues in further rows. */
+function wrapFold(row: SequenceRow): SequenceRow[] {
+  if (row.kind !== 'fold' || measureLabel(row) <= MAX_GAP) return [row]
+  const below = { ...row, time: undefined, pause: undefined, counts: [] }
+  return textLines(row.title, MAX_GAP, LABEL).map((title, line) => ({ ...(line === 0 ? row : below), title }))
+}
+
 export function sequencePicture(
-  { lanes, rows, hasRoles = false }: Diagram,
+  { lanes, rows: unwrapped, hasRoles = false }: Diagram,
   { theme = 'light', caption = '' }: SequencePictureOptions = {},
 ): Picture {
+  const rows = unwrapped.flatMap(wrapFold)
   const colours = COLOURS[theme === 'both' ? 'light' : theme]
   const gaps = Array.from({ length: lanes.length + 1 }, (_, gap) => {
     const widths = rows.filter((row) => findGap(lanes, row) === gap).map(measureLabel)
