@@ -143,3 +143,17 @@ test('each of several clients unfolds its own settings, and Compare has the rest
   await tab(page, 'Compare').click()
   await expect(page.getByRole('combobox', { name: 'Client B' }).getByRole('option')).toHaveCount(7)
 })
+
+test('the note on an edit moves neither Undo nor the fields', async ({ page }) => {
+  await page.goto('')
+  await drop(page, CODECS)
+  await exchanges(page).filter({ hasText: 'Produce' }).first().click()
+  await page.locator('.pane.is-current [data-path="body.TimeoutMs"] .row-value').click()
+  const undo = page.getByRole('button', { name: 'Undo', exact: true })
+  const before = await undo.boundingBox()
+  await page.keyboard.type('7')
+  await expect(page.locator('.exchange-head')).toContainText('Edited. Save still writes the original')
+  expect(await undo.boundingBox()).toEqual(before)
+  await undo.click()
+  await expect(page.locator('.exchange-details')).toContainText('rdkafka')
+})

@@ -258,7 +258,7 @@ test('an edit in the conversation is an edit of the paste', async ({ page }) => 
     .click()
   await page.locator('.tree [data-path="header.clientId"] .row-value').click()
   await page.keyboard.type('de')
-  await expect(page.locator('.exchange-notes')).toContainText('Edited.')
+  await expect(page.locator('.exchange-edited')).toContainText('Edited.')
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: 'Show the text' }).click()
   await expect(box(page)).toHaveValue(/ 63\n0000000c .* 6465\n$/)

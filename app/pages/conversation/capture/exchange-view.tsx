@@ -182,7 +182,9 @@ function ExchangeHead({ exchange, storesEdits, shown, current, onBack, heading }
         {heading?.title ?? row.name}
       </h2>
       <div className="exchange-about">
-        {details !== '' && (
+        {/* It takes the place of the details, so that an edit moves nothing. */}
+        {isEdited && <p className="exchange-edited">{storesEdits ? EDIT_NOTES.stored : EDIT_NOTES.unstored}</p>}
+        {details !== '' && !isEdited && (
           <p className="exchange-details" translate="no" title={details}>
             {details}
           </p>
@@ -214,14 +216,14 @@ function ExchangeHead({ exchange, storesEdits, shown, current, onBack, heading }
         )}
         <IconButton className="exchange-close" icon="close" label={`Close the ${noun}`} onClick={onBack} />
       </span>
-      <ExchangeNotes row={row} edit={isEdited && (storesEdits ? EDIT_NOTES.stored : EDIT_NOTES.unstored)} />
+      <ExchangeNotes row={row} />
     </header>
   )
 }
 
 /** The errors of an exchange, and what the frames around it show. */
-function ExchangeNotes({ row, edit }: Pick<ReadExchange, 'row'> & { readonly edit: string | false }) {
-  if (row.errors.length + row.notes.length === 0 && !edit) return null
+function ExchangeNotes({ row }: Pick<ReadExchange, 'row'>) {
+  if (row.errors.length + row.notes.length === 0) return null
   return (
     <ul className="exchange-notes">
       {row.errors.map(({ code, name }) => (
@@ -232,7 +234,6 @@ function ExchangeNotes({ row, edit }: Pick<ReadExchange, 'row'> & { readonly edi
       {row.notes.map((text) => (
         <li key={text}>{visibleText(text)}</li>
       ))}
-      {edit && <li>{edit}</li>}
     </ul>
   )
 }
