@@ -7,7 +7,7 @@ import { currentUrl } from '../../../routing/browser-history.ts'
 import { ShareDiagram } from '../sequence/share-diagram.tsx'
 
 const WHAT =
-  'The link opens this step of the finding. It does not contain the file, so the recipient is asked for the file unless it is a sample.'
+  'The link opens this step of the finding. It does not contain the file, so the recipient is asked for the file unless it is a sample. For a link that needs no file, open the whole frame and share that.'
 
 interface ShareFindingProps {
   readonly finding: Finding
