@@ -81,6 +81,7 @@ for (const url of ['api/OffsetDelte/', 'api/OffsetDelte/?v=3#1.abc'])
 test('a URL without a page leads back to the list', async ({ page }) => {
   const response = await page.goto('no/such/page')
   expect(response?.status()).toBe(404)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('This site has no page called “no/such/page”')
   await page.getByRole('main').getByRole('link', { name: 'All APIs' }).click()
   await expect(
     page

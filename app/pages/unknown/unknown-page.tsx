@@ -11,13 +11,16 @@ export function UnknownPage({ visit: { route } }: { readonly visit: Visit }) {
   useEffect(() => {
     document.title = pageTitle({ page: 'unknown' })
   }, [])
+  const isPath = wanted.includes('/')
   const near = nearest(wanted)
   return (
     <main id="main" className="unknown" tabIndex={-1}>
-      <h1 tabIndex={-1}>Kafka has no API called “{visibleText(wanted)}”</h1>
+      <h1
+        tabIndex={-1}
+      >{`${isPath ? 'This site has no page' : 'Kafka has no API'} called “${visibleText(wanted)}”`}</h1>
       <p>
-        Names are written as in Kafka’s own schemas, such as OffsetDelete. Press <kbd translate="no">/</kbd> or use the
-        field above to search by name, by initials or by API key.
+        The names of APIs are written as in Kafka’s own schemas, such as OffsetDelete. Press <kbd translate="no">/</kbd>{' '}
+        or use the field above to search by name, by initials or by API key.
       </p>
       {near.length > 0 && (
         <>
