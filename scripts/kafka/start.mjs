@@ -6,9 +6,9 @@
 import { parseArgs } from 'node:util'
 import { startKafka } from './brokers.mjs'
 
-const { values } = parseArgs({
-  options: { brokers: { type: 'string', default: '1' }, set: { type: 'string', multiple: true, default: [] } },
-})
+const USAGE = 'Usage: npm run kafka -- [--brokers COUNT] [--set NAME=VALUE]...'
+
+const values = readOptions()
 const interrupted = new Promise((resolve) => {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, resolve)
 })
@@ -31,4 +31,15 @@ try {
 } catch (error) {
   console.error(error instanceof Error ? error.message : error)
   process.exitCode = 1
+}
+
+function readOptions() {
+  try {
+    return parseArgs({
+      options: { brokers: { type: 'string', default: '1' }, set: { type: 'string', multiple: true, default: [] } },
+    }).values
+  } catch {
+    console.error(USAGE)
+    return process.exit(2)
+  }
 }
