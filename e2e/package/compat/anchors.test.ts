@@ -11,6 +11,7 @@ it.each([
   ['1.3.0', 5],
   ['1.4.0', 3],
   ['1.5.0', 2],
+  ['1.6.0', 0],
 ] as const)('each page has the ids that it had in %s', (release, minPages) => {
   const pages = readFixture(release, 'anchors.txt').toString().trim().split(/\r?\n/)
   expect(pages.length).toBeGreaterThan(minPages)

@@ -13,6 +13,7 @@ export const CLI_RELEASES = [
   '1.3.0',
   '1.4.0',
   '1.5.0',
+  '1.6.0',
 ] as const
 
 /** Later releases have only the formats that they added. */
