@@ -77,9 +77,7 @@ function measureQuietLog() {
     text += entry(`${time} INFO [http-1] shop.Checkout - order ${i} saved`)
   text += entry(`sent ${FRAME.toString('hex')}`)
   const what = 'wirescope frames, a log of 30 MB with one frame at its end, heap of 256 MB'
-  // The build that this one is compared with can need more.
-  const heap = process.env.BENCH_BUILD === undefined ? ['--max-old-space-size=256'] : []
-  const usage = withFile(text, (file) => measureUsage(['frames', file], heap))
+  const usage = withFile(text, (file) => measureUsage(['frames', file], ['--max-old-space-size=256']))
   return [
     { what, value: (usage.userCPUTime + usage.systemCPUTime) / 1e6, unit: 's' },
     { what: `${what}: peak memory`, value: (usage.maxRSS * 1024) / 1e6, unit: 'MB' },
