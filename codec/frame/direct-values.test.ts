@@ -203,3 +203,7 @@ it('refuses what is no bytes, and a version that does not exist, as the decoder 
   expectSameFrame(new Uint8Array(0))
   for (const version of [0, 99]) expectSameMessage(getMessage('MetadataRequest'), version, text)
 })
+
+it.each([messageValue, decodeMessage, encodeMessage])('%o points from a name to getMessage', (use) => {
+  expect(() => use('FetchRequest' as never, 4, new Uint8Array() as never)).toThrow(/call getMessage\(name\)/)
+})

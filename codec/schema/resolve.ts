@@ -34,6 +34,8 @@ const cache = new WeakMap<MessageSchema, Map<number, ResolvedMessage>>()
 
 /** Throws SchemaError for a version outside `validVersions` and for types that the schema does not declare. */
 export function resolveMessage(schema: MessageSchema, version: number): ResolvedMessage {
+  if (typeof schema !== 'object')
+    throw new TypeError('The schema must be an object. For a name, call getMessage(name).')
   if (!Number.isInteger(version) || !inRange(schema.validVersions, version))
     throw new SchemaError(schema.name, `has no version ${String(version)}`)
   let versions = cache.get(schema)
