@@ -50,6 +50,10 @@ const SCRIPT_VARIABLES: Readonly<Record<string, string>> = {
   '--band-width': '1',
 }
 
+/** Each splitter sets a length. An unknown variable gives its name, which no browser accepts. */
+const getScriptValue = (name: string): string =>
+  name.startsWith('--split-') ? '1px' : (SCRIPT_VARIABLES[name] ?? name)
+
 /** The index behind the parenthesis that closes the first one from `start` on. */
 function findCallEnd(text: string, start: number): number {
   let at = text.indexOf('(', start) + 1
@@ -65,7 +69,7 @@ function substitute(value: string): string {
   const [, name = '', fallback] = /^var\(([\w-]+)(?:,(.*))?\)$/s.exec(value.slice(start, end))!
   const defined = DECLARATIONS.find(([property]) => property === name)?.[1]
   const own = defined === 'initial' ? undefined : defined
-  return substitute(`${value.slice(0, start)} ${own ?? fallback ?? SCRIPT_VARIABLES[name] ?? name} ${value.slice(end)}`)
+  return substitute(`${value.slice(0, start)} ${own ?? fallback ?? getScriptValue(name)} ${value.slice(end)}`)
 }
 
 const listRejected = (declarations: Declaration[]): string[] =>
