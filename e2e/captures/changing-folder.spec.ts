@@ -1,6 +1,6 @@
 /** A broker's directory whose files change after it was dropped, or go after `wirescope serve` has started. */
 import { appendFileSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
-import { expect, test } from '@playwright/test'
+import { expect, type Page, test } from '@playwright/test'
 import { dropFolder } from '../support/drop-folder.mjs'
 import { startCli } from '../support/start-cli.ts'
 
@@ -17,13 +17,21 @@ function writeDirectory(): string {
   return folder
 }
 
-test('a dropped file that changes is named, and the other records are listed', async ({ page }) => {
+/** Returns the folder, once the page has read it. */
+async function dropDirectory(page: Page): Promise<string> {
   const folder = writeDirectory()
   await page.goto('?capture=first-steps')
   await expect(page.getByRole('heading', { name: 'No findings', exact: true })).toBeVisible()
   await dropFolder(page, folder)
+  // The sample has six records too, so their count alone does not show that the folder is open.
+  await expect(page.getByRole('heading', { name: '2 partitions', level: 1 })).toBeVisible()
+  await expect(page.getByRole('tab', { name: 'Records' })).toContainText('6')
+  return folder
+}
+
+test('a dropped file that changes is named, and the other records are listed', async ({ page }) => {
+  const folder = await dropDirectory(page)
   const records = page.getByRole('tab', { name: 'Records' })
-  await expect(records).toContainText('6')
   appendFileSync(`${folder}/paid-0/${ZERO}.log`, Buffer.alloc(1))
   utimesSync(`${folder}/paid-0/${ZERO}.log`, 1, 1)
   await records.click()
@@ -32,11 +40,7 @@ test('a dropped file that changes is named, and the other records are listed', a
 })
 
 test('a warning about a changed file ends with its selection, and a filter says what it left out', async ({ page }) => {
-  const folder = writeDirectory()
-  await page.goto('?capture=first-steps')
-  await expect(page.getByRole('heading', { name: 'No findings', exact: true })).toBeVisible()
-  await dropFolder(page, folder)
-  await expect(page.getByRole('tab', { name: 'Records' })).toContainText('6')
+  const folder = await dropDirectory(page)
   await page.getByRole('tab', { name: 'Batches' }).click()
   rmSync(`${folder}/paid-0/${ZERO}.log`)
   const batches = page.getByRole('listbox', { name: 'Batches' }).getByRole('option')
