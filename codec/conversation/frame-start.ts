@@ -3,7 +3,7 @@ import { int32At, uint16At } from '../bytes/numbers.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
 import { API } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
-import { mayFit } from '../diagnose/identify/may-fit.ts'
+import { mayFit } from '../diagnose/recognise/may-fit.ts'
 
 export const SIZE_LENGTH = 4
 /** The size, then API key, version and correlation id. */

@@ -10,7 +10,7 @@
  * A hypothesis (hypotheses/) yields attempts such as "insert a tag buffer at offset 0x12". An attempt becomes an
  * explanation only if the bytes then decode cleanly (cause/try-attempts.ts). Its score is the plausibility of the decoded
  * values minus the cost of the mistake. Without a convincing explanation, the root cause comes from the decoder's first
- * severe problem (cause/root-cause.ts). An explanation with little evidence is only a possible cause (cause/doubts.ts). A `Meter`
+ * severe problem (root-cause.ts). An explanation with little evidence is only a possible cause (cause/doubts.ts). A `Meter`
  * limits the number of decodes, so that no input takes long.
  */
 import { MAX_SIZE_ERROR } from '../input/whole-frames.ts'
@@ -19,8 +19,8 @@ import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
 import { worstOf } from '../layout/problem.ts'
 import { hasSecrets, secretsIn } from '../layout/secrets.ts'
-import { type Candidate, candidatesFor } from './identify/candidates.ts'
-import { type Chosen, requestAt } from './identify/possible-specs.ts'
+import { type Candidate, candidatesFor } from './recognise/candidates.ts'
+import { type Chosen, requestAt } from './possible-specs.ts'
 import { type Diagnosis, type Explanation, type Foreign, isNested } from './diagnosis.ts'
 import { withDoubts } from './cause/doubts.ts'
 import { explainNestedValues } from './cause/nested-repairs.ts'
@@ -49,10 +49,10 @@ import {
 } from '../frame/frame-spec.ts'
 import { decodeAs, decodePlain } from '../frame/decode.ts'
 import { type Remark, remarksOn } from './remarks.ts'
-import { isCompleteSpec, recognise, type Recognised } from './identify/recognise.ts'
-import { consequencesOf, HIDDEN_BATCH_MISTAKES, rootCauseOf } from './cause/root-cause.ts'
+import { isCompleteSpec, recognise, type Recognised } from './recognise/recognise.ts'
+import { consequencesOf, HIDDEN_BATCH_MISTAKES, rootCauseOf } from './root-cause.ts'
 import { spliced } from '../bytes/byte-arrays.ts'
-import { strictBreaks } from './cause/strict-break.ts'
+import { strictBreaks } from './hypotheses/strict-break.ts'
 import { BATCH_HYPOTHESES, costOf, ranked, tryHypotheses } from './cause/try-attempts.ts'
 import { MIN_ALTERNATIVE_SCORE } from './weights.ts'
 

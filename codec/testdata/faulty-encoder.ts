@@ -5,7 +5,7 @@
 import { concat, sameBytes, viewOf } from '../bytes/byte-arrays.ts'
 import { crc32c } from '../bytes/crc32c.ts'
 import { unzigzag32, uvarintAt, uvarintBytes } from '../bytes/varint.ts'
-import { int16Bytes, int32Bytes } from '../diagnose/cause/change-bytes.ts'
+import { int16Bytes, int32Bytes } from '../diagnose/hypotheses/change-bytes.ts'
 import type { Layout } from '../layout/layout.ts'
 import { contentStart } from '../layout/read-value.ts'
 

@@ -4,7 +4,7 @@
  */
 import { concat, sameBytes, spliced } from '../bytes/byte-arrays.ts'
 import { uvarintBytes } from '../bytes/varint.ts'
-import { int32Bytes } from '../diagnose/cause/change-bytes.ts'
+import { int32Bytes } from '../diagnose/hypotheses/change-bytes.ts'
 import type { Cause, Diagnosis, Explanation } from '../diagnose/diagnosis.ts'
 import { allPaths } from '../layout/all-paths.ts'
 import type { Layout } from '../layout/layout.ts'

@@ -1,9 +1,9 @@
 /** Frames that Kafka wrote, and mistakes that programmers make when they write one. For tests only. */
 import { spliced } from '../bytes/byte-arrays.ts'
 import { uvarintAt, uvarintBytes, uvarintSize } from '../bytes/varint.ts'
-import { int32Bytes } from '../diagnose/cause/change-bytes.ts'
-import type { Site, SiteKind } from '../diagnose/cause/sites.ts'
-import { sitesOf } from '../diagnose/cause/sites.ts'
+import { int32Bytes } from '../diagnose/hypotheses/change-bytes.ts'
+import type { Site, SiteKind } from '../diagnose/hypotheses/sites.ts'
+import { sitesOf } from '../diagnose/hypotheses/sites.ts'
 import { decodePlainFrame } from '../frame/decode-frame.ts'
 import type { FrameSpec, Layout, Side, Splice } from '../index.ts'
 import { listApis } from '../index.ts'

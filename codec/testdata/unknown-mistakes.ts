@@ -5,7 +5,7 @@
 import { concat, sameBytes, spliced, type Splice } from '../bytes/byte-arrays.ts'
 import { uvarintBytes } from '../bytes/varint.ts'
 import { getApi } from '../catalog/apis.ts'
-import { int16Bytes, int32Bytes } from '../diagnose/cause/change-bytes.ts'
+import { int16Bytes, int32Bytes } from '../diagnose/hypotheses/change-bytes.ts'
 import type { Diagnosis } from '../diagnose/diagnosis.ts'
 import { exampleFrame } from '../edit/samples.ts'
 import type { Layout } from '../layout/layout.ts'

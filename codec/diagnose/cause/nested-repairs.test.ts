@@ -25,7 +25,7 @@ import {
 } from '../../testdata/nested-trials.ts'
 import { runs } from '../../testdata/runs.ts'
 import { SLIPS } from '../../testdata/slip-trials.ts'
-import { int32Bytes } from './change-bytes.ts'
+import { int32Bytes } from '../hypotheses/change-bytes.ts'
 
 const hex = (text: string): Uint8Array => bytesOf(text.replaceAll(' ', ''))
 const ORDERS = '0006 6f7264657273'

@@ -24,8 +24,8 @@ import { Meter } from '../meter.ts'
 import { plausibility } from '../score/plausibility.ts'
 import { decodesCleanly, listSuspectValues } from '../severe-problems.ts'
 import { RIVAL_MARGIN } from '../weights.ts'
-import { composeChanges, fixOf, growthOf, withSizeChange } from './change-bytes.ts'
-import { fieldNameOf } from './sites.ts'
+import { composeChanges, fixOf, growthOf, withSizeChange } from '../hypotheses/change-bytes.ts'
+import { fieldNameOf } from '../hypotheses/sites.ts'
 import { tryHypotheses } from './try-attempts.ts'
 
 const HYPOTHESES: readonly Hypothesis[] = [nullFields, wrongEncoding, wrongValueEncoding, surplusBytes]

@@ -1,5 +1,5 @@
 /** The result of a search, whatever its source: frames in order, each with the way to read it. Only types. */
-import type { Candidate } from '../identify/candidates.ts'
+import type { Candidate } from '../recognise/candidates.ts'
 import type { LogClock } from './log-timeline.ts'
 import type { Foreign } from '../diagnosis.ts'
 import type {

@@ -8,8 +8,8 @@ import { NO_SCHEMAS } from '../../nested/values/types.ts'
 import { RECORD_VALUE } from '../../nested/values/value-rows.ts'
 import { measureRecordsLength } from '../../records/valid-records.ts'
 import type { Identified } from '../identify/identify.ts'
-import { requestAt } from '../identify/possible-specs.ts'
-import { isValueSpec, readAsValue } from '../score/value-reading.ts'
+import { requestAt } from '../possible-specs.ts'
+import { isValueSpec, readAsValue } from '../recognise/value-reading.ts'
 
 /** Notes the length before batches, which an encoder of a records field returns with them. It looks like a frame's size. */
 export function withRecordsLength(chunk: InputChunk, { format = 'recordset' }: Partial<FrameSpec>): InputChunk {

@@ -12,7 +12,7 @@ import type { Layout } from '../../layout/layout.ts'
 import { BATCH_OFFSETS } from '../../records/batch-header.ts'
 import { MIN_RECORD_BYTES } from '../../records/read-records.ts'
 import { BATCH_HEADER, CRC_START, LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
-import { growthOf, int32Bytes } from '../cause/change-bytes.ts'
+import { growthOf, int32Bytes } from './change-bytes.ts'
 
 /** Where a batch begins, and where its length says that it ends. */
 export interface BatchSite extends Range {

@@ -1,5 +1,5 @@
 /** Hypotheses about the header: it has the wrong header version, or a response has the wrong correlation id. */
-import { int32Bytes } from '../cause/change-bytes.ts'
+import { int32Bytes } from './change-bytes.ts'
 import type { FixAttempt, Hypothesis, Probe } from './probe.ts'
 import { hasHeader, usualHeaderVersion } from '../../frame/frame-spec.ts'
 import type { Side } from '../../frame/header.ts'

@@ -1,7 +1,7 @@
 /** Hypothesis: ThrottleTimeMs is at the wrong end of a response. It is the first field in most APIs, and the last in a few. */
 import { spliced, type Splice } from '../../bytes/byte-arrays.ts'
 import { isFrame } from '../../frame/frame-spec.ts'
-import { withSizeChange } from '../cause/change-bytes.ts'
+import { withSizeChange } from './change-bytes.ts'
 import type { FixAttempt, Probe } from './probe.ts'
 import { resolvedSpec } from './header.ts'
 

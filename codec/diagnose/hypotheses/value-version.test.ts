@@ -9,7 +9,7 @@ import { encodeFrame, encodeMessage, encodeRecords, getMessage, hexEncode, sampl
 import { encodeBody } from '../../message/encode.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import { someOf } from '../../testdata/runs.ts'
-import { int16Bytes, int32Bytes } from '../cause/change-bytes.ts'
+import { int16Bytes, int32Bytes } from './change-bytes.ts'
 import { diagnose } from '../diagnose.ts'
 import { formatExplanation, formatRootCause } from '../wording/format-diagnosis.ts'
 

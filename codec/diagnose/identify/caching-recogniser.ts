@@ -2,8 +2,8 @@
 import { type FrameSpec, sameSpec } from '../../frame/frame-spec.ts'
 import { isPlainText } from '../../nested/row-helpers.ts'
 import { Meter } from '../meter.ts'
-import { type Chosen, requestAt } from './possible-specs.ts'
-import { recognise, type Recognised } from './recognise.ts'
+import { type Chosen, requestAt } from '../possible-specs.ts'
+import { recognise, type Recognised } from '../recognise/recognise.ts'
 import type { ChunkPart } from '../split/split-chunks.ts'
 import { PROVEN_VALUE } from '../weights.ts'
 

@@ -6,10 +6,10 @@ import { decodePlain } from '../../frame/decode.ts'
 import { hexEncode, listApis } from '../../index.ts'
 import type { FrameSpec } from '../../index.ts'
 import { bytesOf, messageVectors, nameOf } from '../../testdata/fixtures.ts'
-import { int32Bytes } from '../cause/change-bytes.ts'
+import { int32Bytes } from '../hypotheses/change-bytes.ts'
 import { diagnose } from '../diagnose.ts'
 import { formatRootCause } from '../wording/format-diagnosis.ts'
-import { sitesOf } from '../cause/sites.ts'
+import { sitesOf } from '../hypotheses/sites.ts'
 
 const NOTHING = new Uint8Array(0)
 /** Only every nth frame is used. */

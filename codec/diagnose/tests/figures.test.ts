@@ -10,11 +10,11 @@ import type { Side } from '../../index.ts'
 import { encodeFrame, getMessage, hexEncode, listApis, sampleValue } from '../../index.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import { runs } from '../../testdata/runs.ts'
-import { int16Bytes, int32Bytes } from '../cause/change-bytes.ts'
+import { int16Bytes, int32Bytes } from '../hypotheses/change-bytes.ts'
 import { diagnose } from '../diagnose.ts'
 import { decodesCleanly } from '../severe-problems.ts'
-import type { Site } from '../cause/sites.ts'
-import { sitesOf } from '../cause/sites.ts'
+import type { Site } from '../hypotheses/sites.ts'
+import { sitesOf } from '../hypotheses/sites.ts'
 
 /** Inputs of each kind. `INPUTS=1000 npx vitest run --project unit codec/diagnose/tests/figures --testTimeout 600000` tries more. */
 const INPUTS = Number(process.env.INPUTS ?? runs(32))

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { spliced } from '../../bytes/byte-arrays.ts'
 import { encodeFrame, getMessage, hexEncode, listApis, sampleValue } from '../../index.ts'
 import { someApis } from '../../testdata/runs.ts'
-import { int32Bytes } from '../cause/change-bytes.ts'
+import { int32Bytes } from '../hypotheses/change-bytes.ts'
 import { diagnose } from '../diagnose.ts'
 
 const responses = someApis(listApis())

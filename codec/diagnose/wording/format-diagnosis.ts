@@ -15,8 +15,8 @@ import type {
 } from '../diagnosis.ts'
 import { WHOLE_FRAME_CODES } from '../diagnosis.ts'
 import { int32At } from '../../bytes/numbers.ts'
-import { isSizeChange } from '../cause/change-bytes.ts'
-import { fieldNameOf } from '../cause/sites.ts'
+import { isSizeChange } from '../hypotheses/change-bytes.ts'
+import { fieldNameOf } from '../hypotheses/sites.ts'
 import { type SentenceContext, SENTENCES, TITLES } from './explanation-texts.ts'
 import { withRewriteAdvice } from './format-rewrite.ts'
 

@@ -21,15 +21,15 @@ import { API } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { isBroken } from '../../layout/problem.ts'
-import { byRank, type Context, priorOf, rankOf, scoreLayout } from '../score/candidate-scores.ts'
-import { int16Bytes, int32Bytes } from '../cause/change-bytes.ts'
+import { byRank, type Context, priorOf, rankOf, scoreLayout } from './candidate-scores.ts'
+import { int16Bytes, int32Bytes } from '../hypotheses/change-bytes.ts'
 import { decodesCleanly, severeProblems } from '../severe-problems.ts'
 import { MAX_SPARE_BYTES } from '../hypotheses/size.ts'
 import { mayFit } from './may-fit.ts'
 import type { Meter } from '../meter.ts'
-import { scoreWithoutEnd, scoreWithSpareBytes } from '../score/near-end.ts'
+import { scoreWithoutEnd, scoreWithSpareBytes } from './near-end.ts'
 import { TRUNCATION_CODES, evidence } from '../score/plausibility.ts'
-import type { Chosen } from './possible-specs.ts'
+import type { Chosen } from '../possible-specs.ts'
 import {
   allowed,
   BARE_FORMATS,
@@ -42,8 +42,8 @@ import {
   requestSpecs,
   SIZED_FORMATS,
   startsPartialBatch,
-} from './possible-specs.ts'
-import { findRepairable, fitsWithMovedThrottleTime, scoreRepaired } from '../score/repaired-specs.ts'
+} from '../possible-specs.ts'
+import { findRepairable, fitsWithMovedThrottleTime, scoreRepaired } from './repaired-specs.ts'
 import { isDoubtfulRequest } from './request-header.ts'
 import { hasDoubtfulSize, isSoundWithoutSize, weighSizeAgainstId } from './size-or-id.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'

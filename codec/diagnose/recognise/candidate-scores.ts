@@ -3,10 +3,10 @@ import { int32At } from '../../bytes/numbers.ts'
 import { type FrameSpec, hasHeader, isFrame } from '../../frame/frame-spec.ts'
 import { formatNamed } from '../../frame/nested-formats.ts'
 import type { Layout } from '../../layout/layout.ts'
-import type { Candidate } from '../identify/candidates.ts'
+import type { Candidate } from './candidates.ts'
 import type { Meter } from '../meter.ts'
-import { hasAbsurdValues, plausibility } from './plausibility.ts'
-import type { SizeMatch } from '../identify/possible-specs.ts'
+import { hasAbsurdValues, plausibility } from '../score/plausibility.ts'
+import type { SizeMatch } from '../possible-specs.ts'
 import { decodesCleanly, severeProblems } from '../severe-problems.ts'
 import {
   API_PRIORS,

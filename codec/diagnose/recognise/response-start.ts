@@ -8,12 +8,12 @@
 import { int32At } from '../../bytes/numbers.ts'
 import { type FrameSpec, hasHeader, hasSize, headerStart } from '../../frame/frame-spec.ts'
 import { MAX_FRAME_BYTES } from '../../layout/problem.ts'
-import { byRank, correlationIdPrior } from '../score/candidate-scores.ts'
+import { byRank, correlationIdPrior } from './candidate-scores.ts'
 import type { Candidate } from './candidates.ts'
 import { mayFit } from './may-fit.ts'
 import type { Meter } from '../meter.ts'
-import { BARE_FORMATS, requestSpecs, SIZED_FORMATS, specsOfEveryApi } from './possible-specs.ts'
-import { ASSUMED_SIZE, scoreAsTruncated } from '../score/truncated-message.ts'
+import { BARE_FORMATS, requestSpecs, SIZED_FORMATS, specsOfEveryApi } from '../possible-specs.ts'
+import { ASSUMED_SIZE, scoreAsTruncated } from './truncated-message.ts'
 import { API_PRIORS, FORMAT_PRIORS, HEADER_PRIORS, MIN_START_SCORE, SIZE_PRIORS } from '../weights.ts'
 
 const MAX_SCORED_BYTES = 2048

@@ -1,15 +1,15 @@
 /** Locates the mistake: where the best explanation applies its fix, or else the field that caused the first problem. */
-import { int32At } from '../../bytes/numbers.ts'
-import { areFrames } from '../../input/whole-frames.ts'
-import type { Layout } from '../../layout/layout.ts'
-import { isBroken, MAX_FRAME_BYTES, type Problem } from '../../layout/problem.ts'
-import { type Foreign, type Explanation, isNested, type RootCause } from '../diagnosis.ts'
-import { severeProblems } from '../severe-problems.ts'
-import { sizeCause } from '../hypotheses/size.ts'
-import { TRUNCATION_CODES } from '../score/plausibility.ts'
-import { splitFrames } from '../split/split-frames.ts'
-import { batchLengthOf, brokenPath, entriesBefore, isEntryLengthProblem } from './strict-break.ts'
-import { MIN_CAUSE_SCORE } from '../weights.ts'
+import { int32At } from '../bytes/numbers.ts'
+import { areFrames } from '../input/whole-frames.ts'
+import type { Layout } from '../layout/layout.ts'
+import { isBroken, MAX_FRAME_BYTES, type Problem } from '../layout/problem.ts'
+import { type Foreign, type Explanation, isNested, type RootCause } from './diagnosis.ts'
+import { severeProblems } from './severe-problems.ts'
+import { sizeCause } from './hypotheses/size.ts'
+import { TRUNCATION_CODES } from './score/plausibility.ts'
+import { splitFrames } from './split/split-frames.ts'
+import { batchLengthOf, brokenPath, entriesBefore, isEntryLengthProblem } from './hypotheses/strict-break.ts'
+import { MIN_CAUSE_SCORE } from './weights.ts'
 
 /** The mistake behind the problems of a layout; undefined if nothing is wrong. */
 export function rootCauseOf(

@@ -2,18 +2,18 @@
  * Lists the `FrameSpec`s worth trying on unknown bytes, from their first bytes and the user's choices, without decoding.
  * Also has the checks behind that: whether bytes begin like a size, a request header or a record batch.
  */
-import { int32At, int64At, isRecentTime } from '../../bytes/numbers.ts'
-import type { ApiInfo } from '../../catalog/apis.ts'
-import { getApi, listApis } from '../../catalog/apis.ts'
-import type { Side } from '../../frame/header.ts'
-import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
-import { inRange } from '../../schema/versions.ts'
-import { type LengthForm, LENGTH_FORMS, writtenAt } from '../../bytes/written-length.ts'
-import type { Format, FrameSpec } from '../../frame/frame-spec.ts'
-import { hasHeader, hasSize, headerStart } from '../../frame/frame-spec.ts'
-import { allFormats } from '../../frame/nested-formats.ts'
-import { MAX_SIZE_ERROR } from '../../input/whole-frames.ts'
-import { MAX_FRAME_BYTES } from '../../layout/problem.ts'
+import { int32At, int64At, isRecentTime } from '../bytes/numbers.ts'
+import type { ApiInfo } from '../catalog/apis.ts'
+import { getApi, listApis } from '../catalog/apis.ts'
+import type { Side } from '../frame/header.ts'
+import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET } from '../records/value.ts'
+import { inRange } from '../schema/versions.ts'
+import { type LengthForm, LENGTH_FORMS, writtenAt } from '../bytes/written-length.ts'
+import type { Format, FrameSpec } from '../frame/frame-spec.ts'
+import { hasHeader, hasSize, headerStart } from '../frame/frame-spec.ts'
+import { allFormats } from '../frame/nested-formats.ts'
+import { MAX_SIZE_ERROR } from '../input/whole-frames.ts'
+import { MAX_FRAME_BYTES } from '../layout/problem.ts'
 
 /** What the user knows or chose; every field is optional. */
 export type Chosen = Partial<FrameSpec>

@@ -7,8 +7,8 @@ import { type Framing, listMessagePrefixes } from '../../nested/registry/framing
 import { type ResolvedValue, resolveValue } from '../../nested/values/resolve.ts'
 import type { Schemas } from '../../nested/values/types.ts'
 import { RECORD_VALUE } from '../../nested/values/value-rows.ts'
-import type { Candidate } from '../identify/candidates.ts'
-import { isText } from './value-scores.ts'
+import type { Candidate } from './candidates.ts'
+import { isText } from '../score/value-scores.ts'
 import { CONCLUSIVE_VALUE, NO_EVIDENCE, PROVEN_VALUE, SCHEMA_ID_SCORES, VALUE_SCORES } from '../weights.ts'
 
 const VALUE_SPEC: FrameSpec = { format: `reading:${RECORD_VALUE}` }

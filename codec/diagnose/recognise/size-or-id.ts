@@ -11,12 +11,12 @@
 import { int32At } from '../../bytes/numbers.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import { hasSize } from '../../frame/frame-spec.ts'
-import { byRank, type Context, priorOf, rankOf } from '../score/candidate-scores.ts'
+import { byRank, type Context, priorOf, rankOf } from './candidate-scores.ts'
 import type { Candidate } from './candidates.ts'
 import { withRightSize } from '../hypotheses/size.ts'
-import { hasSwappedSize } from './possible-specs.ts'
+import { hasSwappedSize } from '../possible-specs.ts'
 import { decodesCleanly } from '../severe-problems.ts'
-import { scoreAsTruncated } from '../score/truncated-message.ts'
+import { scoreAsTruncated } from './truncated-message.ts'
 import { CLASSIC_LENGTH_BONUS, CLEAN_BONUS, FRAMED_SCORE, SURE_MARGIN, UNSIZED_RESPONSE } from '../weights.ts'
 
 export const isSoundWithoutSize = ({ spec, clean, isAbsurd }: Candidate): boolean =>

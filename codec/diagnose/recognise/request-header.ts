@@ -5,9 +5,9 @@ import { type FrameSpec, hasHeader, hasSize, headerStart } from '../../frame/fra
 import type { Layout } from '../../layout/layout.ts'
 import { findValidBatch } from '../../records/unaligned.ts'
 import { hasAbsurdValues, TRUNCATION_CODES } from '../score/plausibility.ts'
-import { matchSize, mayBeNewer, requestAt, requestSpecs } from './possible-specs.ts'
+import { matchSize, mayBeNewer, requestAt, requestSpecs } from '../possible-specs.ts'
 import { decodesCleanly, severeProblems } from '../severe-problems.ts'
-import { decodeAsTruncated } from '../score/truncated-message.ts'
+import { decodeAsTruncated } from './truncated-message.ts'
 import { isText } from '../score/value-scores.ts'
 
 /** The request that the bytes begin with, unless its header is a coincidence. */

@@ -4,7 +4,7 @@ import { spliced, type Splice } from '../../bytes/byte-arrays.ts'
 import { exampleFrame, getApi, hexDecode, hexEncode } from '../../index.ts'
 import { exampleFrames, generateTrials, isIdentified, recordedFrames } from '../../testdata/diagnosis-trials.ts'
 import { runs } from '../../testdata/runs.ts'
-import { int32Bytes } from '../cause/change-bytes.ts'
+import { int32Bytes } from '../hypotheses/change-bytes.ts'
 import { diagnose } from '../diagnose.ts'
 
 const PRODUCE = exampleFrame(getApi('Produce')!, 'request', 9)
