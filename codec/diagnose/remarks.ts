@@ -8,40 +8,9 @@ import { findExceededLimits } from '../rules/frame-rules.ts'
 import { findLateRecords, type LateRecords } from '../rules/late-records.ts'
 import { isInEmptyBatch } from '../rules/verdict.ts'
 import { checkFields } from '../rules/violations.ts'
-import type { Diagnosis, FieldLocation } from './diagnosis.ts'
+import type { Diagnosis, Remark, RemarkCode } from './diagnosis.ts'
 import { decodesCleanly, severeProblems } from './severe-problems.ts'
 import { isText } from './score/value-scores.ts'
-
-export type RemarkCode =
-  | 'secret' // a password or token in clear text
-  | 'correlation-id' // a response with another correlation id than the request before it
-  | 'size-missing' // a frame that begins with its header
-  | 'null-records' // a Fetch response whose records are null
-  | 'refused' // an ApiVersions response that refuses the requested version
-  | 'refused-as-asked' // the same with a body of the version that was refused
-  | 'no-answer' // a Produce request that no response follows
-  | 'offset-range' // a batch of a producer whose offsets do not agree with its number of records
-  | 'nothing-whole' // a truncated batch with no whole one before it
-  | 'control-bytes' // a string that ends in control bytes, such as a terminating NUL
-  | 'tag-order' // tagged fields not in ascending order
-  | 'many-elements' // an array that is longer than Kafka 4.4 accepts
-  | 'many-tags' // the same for tagged fields
-  | 'old-for-zstd' // a batch compressed with zstd in a version that has none
-  | 'software-name' // a name or version of the client's software that brokers refuse
-  | 'late-records' // a batch with a record that is later than its maxTimestamp
-  | 'no-max-timestamp' // the same where maxTimestamp is -1 or 0
-
-export interface Remark extends FieldLocation {
-  readonly code: RemarkCode
-  readonly severity: Severity
-  /** The value that the field should have. */
-  readonly expected?: number
-  /**
-   * For late records: by how many milliseconds, and in how many batches of the frame.
-   * @internal
-   */
-  readonly late?: { readonly by: number; readonly batches: number }
-}
 
 /** Up to this row, every row is checked. */
 const MAX_ROWS = 20_000

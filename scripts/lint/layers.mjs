@@ -32,6 +32,29 @@ export const CODEC_LAYERS = [
   'index',
 ]
 
+/** The folders and files of `codec/diagnose/`, from the lowest layer up. */
+const DIAGNOSE_LAYERS = [
+  'diagnosis.ts',
+  'weights.ts',
+  'meter.ts',
+  'severe-problems.ts',
+  'possible-specs.ts',
+  'score',
+  'remarks.ts',
+  'repair',
+  'hypotheses',
+  'rewrite',
+  'cause',
+  'recognise',
+  'split',
+  'identify',
+  'root-cause.ts',
+  'diagnose.ts',
+  'wording',
+  'judge-frame.ts',
+  'find',
+]
+
 /** The folders and files of `codec/analysis/`, from the lowest layer up. */
 const ANALYSIS_LAYERS = [
   'api-traits.ts',
@@ -51,6 +74,12 @@ const ANALYSIS_LAYERS = [
   'sequence',
   'state',
 ]
+
+/**
+ * The folders of `codec/` that have layers of their own.
+ * @type {Readonly<Record<string, readonly string[]>>}
+ */
+const INNER_LAYERS = { diagnose: DIAGNOSE_LAYERS, analysis: ANALYSIS_LAYERS }
 
 /**
  * The folders of `app/`, from the lowest layer up: each imports only itself and those before it. A file in this list is
@@ -201,17 +230,18 @@ function codecObjection(file, target) {
   if (rank < 0) return `codec/${from}/ is not one of the layers in scripts/lint/layers.mjs`
   if (CODEC_LAYERS.indexOf(to) < 0) return `codec/${to}/ is not one of the layers in scripts/lint/layers.mjs`
   if (CODEC_LAYERS.indexOf(to) > rank) return `codec/${from}/ comes before codec/${to}/ and cannot import from it`
-  return from === 'analysis' && to === 'analysis' ? analysisObjection(file, target) : undefined
+  return from === to ? innerObjection(from, file, target) : undefined
 }
 
-/** @param {string} file @param {string} target */
-function analysisObjection(file, target) {
+/** @param {string} folder the folder of `codec/` that has both @param {string} file @param {string} target */
+function innerObjection(folder, file, target) {
+  const layers = INNER_LAYERS[folder]
   const [from = '', to = ''] = [file, target].map((path) => path.split('/')[2])
-  if (from === to) return undefined
-  const unknown = [from, to].find((layer) => !ANALYSIS_LAYERS.includes(layer))
-  if (unknown !== undefined) return `codec/analysis/${unknown} is not one of the layers in scripts/lint/layers.mjs`
-  if (ANALYSIS_LAYERS.indexOf(to) <= ANALYSIS_LAYERS.indexOf(from)) return undefined
-  return `codec/analysis/${from} comes before codec/analysis/${to} and cannot import from it`
+  if (!layers || from === to) return undefined
+  const unknown = [from, to].find((layer) => !layers.includes(layer))
+  if (unknown !== undefined) return `codec/${folder}/${unknown} is not one of the layers in scripts/lint/layers.mjs`
+  if (layers.indexOf(to) <= layers.indexOf(from)) return undefined
+  return `codec/${folder}/${from} comes before codec/${folder}/${to} and cannot import from it`
 }
 
 /** @param {string} path */

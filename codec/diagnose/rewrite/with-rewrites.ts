@@ -11,26 +11,13 @@ import { fixOf } from '../hypotheses/change-bytes.ts'
 import { withDoubts } from '../cause/doubts.ts'
 import { consequencesOf, rootCauseOf } from '../root-cause.ts'
 import { tryHypotheses } from '../cause/try-attempts.ts'
-import type { Diagnosis, Explanation, Fix, FixChange } from '../diagnosis.ts'
+import type { Diagnosis, Explanation, FixChange } from '../diagnosis.ts'
 import { Probe } from '../hypotheses/probe.ts'
 import { otherVersion } from '../hypotheses/versions.ts'
 import { Meter } from '../meter.ts'
 import { RIVAL_MARGIN } from '../weights.ts'
 import { listChangedFields } from './changed-fields.ts'
-import { type FilledField, type Obstacle, rewriteResponse } from './rewrite-response.ts'
-
-/** The values of a response, written in the version of its request. */
-export interface Rewrite {
-  readonly spec: FrameSpec
-  readonly bytes: Uint8Array
-  /** The parts of `bytes` that are a password or a token. */
-  readonly secrets: readonly Range[]
-  readonly fix: Fix
-  readonly filled: readonly FilledField[]
-}
-
-/** Why there is no rewrite to this version. */
-export type NoRewrite = Obstacle & { readonly version: number }
+import { rewriteResponse } from './rewrite-response.ts'
 
 const isOtherLayout = ({ code, side, apiKey, fix }: Explanation): boolean =>
   side === 'response' && !fix && (code === 'other-version' || (code === 'error-35-v0' && apiKey !== API.ApiVersions))

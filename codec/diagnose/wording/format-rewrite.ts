@@ -3,9 +3,7 @@ import { formatNumber } from '../../bytes/quantities.ts'
 import { ZERO_UUID } from '../../bytes/uuid.ts'
 import { quotedText } from '../../bytes/visible-text.ts'
 import type { Advice } from '../../layout/advice.ts'
-import type { Explanation } from '../diagnosis.ts'
-import type { FilledField } from '../rewrite/rewrite-response.ts'
-import type { NoRewrite, Rewrite } from '../rewrite/with-rewrites.ts'
+import type { Explanation, FilledField, NoRewrite, Rewrite } from '../diagnosis.ts'
 
 const MAX_QUOTED_LENGTH = 60
 
