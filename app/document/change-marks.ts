@@ -4,6 +4,7 @@ import {
   formatNotation,
   formatValue,
   type Layout,
+  placeSplices,
   type Range,
   sameSpec,
   type Splice,
@@ -35,19 +36,9 @@ export class KnownSteps {
 
 /** The bytes that a fix wrote. The rows of a malformed frame are misplaced, so comparing them is the last resort. */
 export function fixedRanges(before: Layout, after: Layout, splices?: readonly Splice[]): Range[] {
-  if (splices) return splicedRanges(splices)
+  if (splices) return placeSplices(splices).flatMap((one) => (one.change.bytes.length > 0 ? one.after : []))
   const isSameLength = before.bytes.length === after.bytes.length
   return isSameLength ? overwrittenRanges(before.bytes, after.bytes) : changedRanges(before, after)
-}
-
-function splicedRanges(splices: readonly Splice[]): Range[] {
-  const ranges: Range[] = []
-  let shift = 0
-  for (const { start, end, bytes } of splices.toSorted((a, b) => a.start - b.start || a.end - b.end)) {
-    if (bytes.length > 0) ranges.push({ start: start + shift, end: start + shift + bytes.length })
-    shift += bytes.length - (end - start)
-  }
-  return ranges
 }
 
 function overwrittenRanges(before: Uint8Array, after: Uint8Array): Range[] {

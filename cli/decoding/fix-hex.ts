@@ -1,5 +1,5 @@
 /** The bytes of a fix as hex, with their secrets masked. `bytes` and `secrets` are those before the fix. */
-import { type Explanation, type Fix, hexPairs, MASKED_BYTE, type Range } from '../../codec/index.ts'
+import { byOffset, type Explanation, type Fix, hexPairs, MASKED_BYTE, type Range } from '../../codec/index.ts'
 
 /** The bytes with the changes made. They are put together from both, so that the secret bytes of each stay masked. */
 function changedPairs(
@@ -10,13 +10,11 @@ function changedPairs(
   { start, end }: Range,
 ): string[] {
   let at = start
-  const pairs = changes
-    .toSorted((a, b) => a.start - b.start)
-    .flatMap((change) => {
-      const between = hexPairs(bytes, secrets, at, change.start)
-      at = change.end
-      return [...between, ...hexPairs(change.bytes, showSecrets ? [] : (change.secrets ?? []))]
-    })
+  const pairs = changes.toSorted(byOffset).flatMap((change) => {
+    const between = hexPairs(bytes, secrets, at, change.start)
+    at = change.end
+    return [...between, ...hexPairs(change.bytes, showSecrets ? [] : (change.secrets ?? []))]
+  })
   return pairs.concat(hexPairs(bytes, secrets, at, end))
 }
 

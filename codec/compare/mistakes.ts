@@ -1,5 +1,5 @@
 /** The comparison of a malformed frame: its diagnosis, and its fields aligned as if the fix were applied. */
-import { spliced, type Splice } from '../bytes/byte-arrays.ts'
+import { type PlacedSplice, placeSplices, spliced, type Splice } from '../bytes/byte-arrays.ts'
 import { diagnose } from '../diagnose/diagnose.ts'
 import type { Diagnosis } from '../diagnose/diagnosis.ts'
 import { formatRootCause } from '../diagnose/wording/format-diagnosis.ts'
@@ -23,8 +23,7 @@ export interface Mistake {
 export interface Repair {
   readonly side: Mistake['side']
   readonly layout: Layout
-  /** In the order of their offsets. */
-  readonly changes: readonly Splice[]
+  readonly changes: readonly PlacedSplice[]
   /** Where the mistake is, in the malformed frame. */
   readonly offset: number
 }
@@ -68,8 +67,8 @@ function diagnoseFrame({ bytes, subject }: Layout): Diagnosis | undefined {
 function applyFix(side: Mistake['side'], broken: Layout, { rootCause, explanations }: Diagnosis): Repair | undefined {
   const [best] = explanations
   if (!best?.fix || best.code !== rootCause?.code) return undefined
-  const changes = best.fix.changes.toSorted((x, y) => x.start - y.start || x.end - y.end)
-  const layout = broken.subject.read(spliced(broken.bytes, changes))
+  const changes = placeSplices(best.fix.changes)
+  const layout = broken.subject.read(spliced(broken.bytes, best.fix.changes))
   return findError(layout) ? undefined : { side, layout, changes, offset: best.at.offset }
 }
 
@@ -104,27 +103,14 @@ export function alignMalformed(
 /** The rows that the fix writes, without the sizes and checksums that only follow from it. */
 function findFixedRows({ layout, changes, offset }: Repair): ReadonlyMap<number, Splice> {
   const rows = new Map<number, Splice>()
-  let shift = 0
-  for (const change of changes) {
-    const start = change.start + shift
-    shift += change.bytes.length - (change.end - change.start)
-    for (let at = start; at < start + change.bytes.length; at++) {
+  for (const { change, after } of changes) {
+    for (let at = after.start; at < after.end; at++) {
       const row = layout.at(at)
       const isFollowing = /measure$|^checksum$/i.test(layout.shape(row).role) && change.start !== offset
       if (!isFollowing) rows.set(row, change)
     }
   }
   return rows
-}
-
-/** Where a byte of the repaired frame is in the malformed one. */
-export function offsetBeforeRepair({ changes }: Repair, offset: number): number {
-  let shift = 0
-  for (const { start, end, bytes } of changes) {
-    if (offset < start + shift + bytes.length) return Math.min(offset - shift, end)
-    shift += bytes.length - (end - start)
-  }
-  return offset - shift
 }
 
 export function describeMistake({ message, repaired }: Mistake): string {

@@ -1,8 +1,5 @@
 /** The result of an edit: replacements within bytes that otherwise stay the same. */
-import type { Splice } from '../bytes/byte-arrays.ts'
-import { spliced } from '../bytes/byte-arrays.ts'
-
-const growth = (patch: Splice): number => patch.bytes.length - (patch.end - patch.start)
+import { growthOf, type Splice, spliced } from '../bytes/byte-arrays.ts'
 
 export class Patches {
   readonly #list: Splice[] = []
@@ -34,12 +31,12 @@ export class Patches {
 
   /** By how many bytes the part at or after `offset` grows. */
   growthFrom(offset: number): number {
-    return this.#list.reduce((sum, patch) => sum + (patch.start >= offset ? growth(patch) : 0), 0)
+    return growthOf(this.#list.filter(({ start }) => start >= offset))
   }
 
   /** Maps the old offset of an unchanged byte to its offset in the new bytes. */
   moved(offset: number): number {
-    return this.#list.reduce((at, patch) => at + (patch.start < offset ? growth(patch) : 0), offset)
+    return offset + growthOf(this.#list.filter(({ start }) => start < offset))
   }
 
   apply(): Uint8Array {

@@ -8,8 +8,7 @@
  * Bytes that the fix removes get a row of their own, so the leaves still cover every byte once. Values are those of the
  * fixed bytes, except that a size or checksum stays as it was written. Such a layout is for display, and cannot be edited.
  */
-import { bisect } from '../bytes/bisect.ts'
-import type { Splice } from '../bytes/byte-arrays.ts'
+import { offsetBefore, type PlacedSplice, placeSplices, type Splice } from '../bytes/byte-arrays.ts'
 import type { Value } from '../schema/types.ts'
 import { Graft, shapeIndex } from './graft.ts'
 import { Layout } from './layout.ts'
@@ -21,23 +20,18 @@ const MAX_CHANGES = 4096
 
 const EXTRA: NodeShape = { name: 'extra', type: '', region: 'frame', role: 'undecoded', code: 'none' }
 
-/** A change, and where its new bytes are in the fixed frame. */
-interface PlacedChange extends Splice {
-  readonly fixedStart: number
-  readonly fixedEnd: number
-}
-
 /**
  * `fixed` is the layout of the bytes of `written` after `changes`. Undefined if its rows have no place in the written
  * bytes, as when a change rewrites several fields at another length.
  */
 export function layoutAsMeant(written: Layout, fixed: Layout, changes: readonly Splice[]): Layout | undefined {
   if (changes.length > MAX_CHANGES || fixed.tape.hasLater) return undefined
-  const placed = placeChanges(changes)
+  const placed = placeSplices(changes)
   const graft = new Graft(fixed.tape)
   const extraStarts = new Map<number, number>()
   let lastReplaced = -1
-  for (const { start, end, fixedStart, fixedEnd } of placed) {
+  for (const { change, after } of placed) {
+    const [{ start, end }, { start: fixedStart, end: fixedEnd }] = [change, after]
     if (start === end || end - start === fixedEnd - fixedStart) continue
     if (fixedEnd > fixedStart) {
       if (fixed.at(fixedStart) !== fixed.at(fixedEnd - 1)) return undefined
@@ -67,32 +61,16 @@ export function isMissingRow(layout: Layout, row: number): boolean {
   )
 }
 
-function placeChanges(changes: readonly Splice[]): PlacedChange[] {
-  let growth = 0
-  return changes
-    .toSorted((a, b) => a.start - b.start || a.end - b.end)
-    .map((change) => {
-      const fixedStart = change.start + growth
-      growth += change.bytes.length - (change.end - change.start)
-      return { ...change, fixedStart, fixedEnd: fixedStart + change.bytes.length }
-    })
-}
-
-/** The last change that begins at or before an offset of the fixed bytes. */
-function findChangeBefore(changes: readonly PlacedChange[], offset: number): PlacedChange | undefined {
-  return changes[bisect(0, changes.length, (i) => changes[i]!.fixedStart <= offset) - 1]
-}
-
 class MeantLayout extends Layout {
   readonly #written: Layout
-  readonly #changes: readonly PlacedChange[]
+  readonly #changes: readonly PlacedSplice[]
   /** The offsets of the rows for removed bytes. */
   readonly #extraStarts: ReadonlyMap<number, number>
 
   constructor(
     fixed: Layout,
     written: Layout,
-    changes: readonly PlacedChange[],
+    changes: readonly PlacedSplice[],
     extraStarts: ReadonlyMap<number, number>,
   ) {
     super(fixed.tape, { ...fixed.subject, fixed })
@@ -110,11 +88,7 @@ class MeantLayout extends Layout {
   }
 
   override start(row: number): number {
-    const offset = this.tape.start(row)
-    const change = findChangeBefore(this.#changes, offset)
-    if (!change) return offset
-    if (offset < change.fixedEnd) return Math.min(change.start + offset - change.fixedStart, change.end)
-    return this.#extraStarts.get(row) ?? change.end + offset - change.fixedEnd
+    return this.#extraStarts.get(row) ?? offsetBefore(this.#changes, this.tape.start(row))
   }
   override end(row: number): number {
     const next = this.subtreeEnd(row)

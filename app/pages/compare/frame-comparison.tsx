@@ -10,7 +10,7 @@ import {
   formatDeparture,
   getApi,
   isCompressed,
-  offsetBeforeRepair,
+  offsetBefore,
   plural,
   sameBytes,
   specLabel,
@@ -285,7 +285,7 @@ function createSameTest(
     const isRepaired = layout === repair?.layout
     const shown = isRepaired ? malformed : layout
     const [start, end] = [layout.start(row), layout.end(row)].map((at) =>
-      isRepaired ? offsetBeforeRepair(repair, at) : at,
+      isRepaired ? offsetBefore(repair.changes, at) : at,
     )
     differing.set(shown, (differing.get(shown) ?? new Uint8Array(shown.bytes.length)).fill(1, start, end))
   }

@@ -14,6 +14,8 @@ import {
   hexDigits,
   hexText,
   type Layout,
+  type PlacedSplice,
+  placeSplices,
   type Range,
   secretsIn,
   specLabel,
@@ -52,19 +54,18 @@ function FixPreview({ layout, fix, rewrite }: FixPreviewProps) {
   const secretsShown = useView((view) => view.secretsShown)
   const secrets = secretsShown ? [] : secretsIn(layout)
   const old = (start: number, end: number): string => hiddenHex(bytes.subarray(start, end), secrets, start)
-  const changes = [...fix.changes].sort((a, b) => a.start - b.start)
+  const changes = placeSplices(fix.changes)
   // The fields of a response in another version are misread, so its changes are named after the result.
   const rewritten = useMemo(() => rewrite && decodeAs(rewrite.bytes, rewrite.spec), [rewrite])
-  const nameChange = (index: number): string => {
-    const { start, bytes: now } = changes[index]!
-    if (!rewritten) return nameAt(layout, start)
-    const growth = changes.slice(0, index).reduce((sum, one) => sum + one.bytes.length - (one.end - one.start), 0)
-    return now.length > 0 ? nameAt(rewritten, start + growth) : ''
+  const nameChange = ({ change, after }: PlacedSplice): string => {
+    if (!rewritten) return nameAt(layout, change.start)
+    return change.bytes.length > 0 ? nameAt(rewritten, after.start) : ''
   }
   return (
     <div className="fix">
       <ol>
-        {changes.slice(0, MAX_CHANGES).map(({ start, end, bytes: now, secrets: hidden = [] }, i) => {
+        {changes.slice(0, MAX_CHANGES).map((placed, i) => {
+          const { start, end, bytes: now, secrets: hidden = [] } = placed.change
           const before = old(start, end)
           const after = hiddenHex(now, secretsShown ? [] : hidden)
           return (
@@ -77,7 +78,7 @@ function FixPreview({ layout, fix, rewrite }: FixPreviewProps) {
                 <span>{old(end, Math.min(bytes.length, end + CONTEXT_BYTES))}</span>
               </code>
               <span className="fix-name" translate="no">
-                {nameChange(i)}
+                {nameChange(placed)}
               </span>
             </li>
           )

@@ -1,5 +1,5 @@
 /** Finds the brokers that a response names, and writes other addresses for them. */
-import { concat, spliced, type Splice } from '../../bytes/byte-arrays.ts'
+import { concat, growthOf, spliced, type Splice } from '../../bytes/byte-arrays.ts'
 import type { Range } from '../../bytes/range.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { uvarintAt, uvarintBytes, varintEnd } from '../../bytes/varint.ts'
@@ -73,9 +73,6 @@ export function findBrokers(bytes: Uint8Array, struct: ResolvedStruct): NamedBro
   return reader.isDone && end === bytes.length ? { brokers, tags, arrays, tagsStart: reader.tagsStart } : undefined
 }
 
-const growth = (splices: readonly Splice[]): number =>
-  splices.reduce((sum, { start, end, bytes }) => sum + bytes.length - (end - start), 0)
-
 /** The same bytes with another address for each broker, in their order. All other fields stay as they are. */
 export function withAddresses(bytes: Uint8Array, named: NamedBrokers, addresses: readonly BrokerAddress[]): Uint8Array {
   return spliced(bytes, addressSplices(named, addresses))
@@ -95,7 +92,7 @@ function addressSplices({ brokers, tags }: NamedBrokers, addresses: readonly Bro
   })
   for (const { size, content, end } of tags) {
     const inside = splices.filter((splice) => splice.start >= content && splice.end <= end)
-    splices.push({ start: size, end: content, bytes: uvarintBytes(end - content + growth(inside)) })
+    splices.push({ start: size, end: content, bytes: uvarintBytes(end - content + growthOf(inside)) })
   }
   return splices
 }
@@ -129,12 +126,12 @@ function spliceAndPad(
   splices: readonly Splice[],
   moreTags: number,
 ): Uint8Array | undefined {
-  const room = -growth(splices)
+  const room = -growthOf(splices)
   if (room === 0) return spliced(bytes, splices)
   const count = uvarintAt(bytes, tagsStart) + moreTags + 1
   const countEnd = varintEnd(bytes, tagsStart, bytes.length, 5)
   const newCount = { start: tagsStart, end: countEnd, bytes: uvarintBytes(count) }
-  const filler = paddingField(room - growth([newCount]))
+  const filler = paddingField(room - growthOf([newCount]))
   return filler && concat([spliced(bytes, [...splices, newCount]), filler])
 }
 

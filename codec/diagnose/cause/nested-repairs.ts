@@ -7,7 +7,7 @@
  *
  * Only a format with a schema of Kafka's is repaired, so opaque bytes and the values of applications never are.
  */
-import { type Splice, spliced } from '../../bytes/byte-arrays.ts'
+import { composeSplices, growthOf, type Splice, spliced } from '../../bytes/byte-arrays.ts'
 import { writeCount } from '../../edit/enclosing-lengths.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
@@ -24,7 +24,7 @@ import { Meter } from '../meter.ts'
 import { plausibility } from '../score/plausibility.ts'
 import { decodesCleanly, listSuspectValues } from '../severe-problems.ts'
 import { RIVAL_MARGIN } from '../weights.ts'
-import { composeChanges, fixOf, growthOf, withSizeChange } from '../hypotheses/change-bytes.ts'
+import { fixOf, withSizeChange } from '../hypotheses/change-bytes.ts'
 import { fieldNameOf } from '../hypotheses/sites.ts'
 import { tryHypotheses } from './try-attempts.ts'
 
@@ -173,7 +173,7 @@ function explainInFrame(probe: Probe, explanation: Explanation, fixes: readonly 
     asIs: false,
     ...(also.length > 0 && { also }),
     problems: opened(after).problems.filter(({ severity }) => severity === 'warning'),
-    fix: fixOf(bytes, fixed, composeChanges(resized, sums, fixed)),
+    fix: fixOf(bytes, fixed, composeSplices(resized, sums, fixed)),
     fixedSpec: spec,
     ...(doubt && { doubt }),
     score: plausibility(probe.layout) + explanation.score,

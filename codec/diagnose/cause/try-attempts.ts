@@ -1,11 +1,11 @@
 /**
  * Verifies attempts: one becomes an explanation only if the bytes, with or without its fix, decode cleanly to the end.
  */
-import { spliced } from '../../bytes/byte-arrays.ts'
+import { composeSplices, offsetBefore, placeSplices, spliced } from '../../bytes/byte-arrays.ts'
 import { crc32c } from '../../bytes/crc32c.ts'
 import { getApi } from '../../catalog/apis.ts'
 import type { Layout } from '../../layout/layout.ts'
-import { composeChanges, fixOf, withSizeChange } from '../hypotheses/change-bytes.ts'
+import { fixOf, withSizeChange } from '../hypotheses/change-bytes.ts'
 import { type Cause, type Fix, type Explanation, type ExplanationCode, WHOLE_FRAME_CODES } from '../diagnosis.ts'
 import { isWeak } from './doubts.ts'
 import { withLeadPerElement, type WithMisfit, withNeighbours } from './equal-fits.ts'
@@ -192,16 +192,12 @@ function repair(probe: Probe, attempt: FixAttempt, spec: FrameSpec, isFollowUp: 
       ? tryHypotheses(new Probe(fixed, spec, layout, meter), BATCH_HYPOTHESES, true)
       : []
   if (next?.fix) {
-    const shift = changes.reduce(
-      (sum, { start, end, bytes: replacement }) =>
-        start + sum < next.at.offset ? sum + replacement.length - (end - start) : sum,
-      0,
-    )
-    const at = { ...next.at, offset: next.at.offset - shift, end: next.at.end - shift }
+    const offset = offsetBefore(placeSplices(changes), next.at.offset)
+    const at = { ...next.at, offset, end: offset + next.at.end - next.at.offset }
     if (next.code !== attempt.code) causes.push({ code: next.code, at, facts: next.facts })
     cost += costOf(next.code)
     fixed = spliced(fixed, next.fix.changes)
-    changes = composeChanges(changes, next.fix.changes, fixed)
+    changes = composeSplices(changes, next.fix.changes, fixed)
     layout = probe.read(fixed, spec)
   }
   // The batches confirm the length of their field, whatever is wrong inside them.

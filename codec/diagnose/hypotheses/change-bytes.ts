@@ -1,5 +1,5 @@
 /** Applies fixes as replacements of bytes, then corrects the frame's size, and gives the smallest range that changes. */
-import { sameBytes, type Splice } from '../../bytes/byte-arrays.ts'
+import { growthOf, sameBytes, type Splice } from '../../bytes/byte-arrays.ts'
 import type { Range } from '../../bytes/range.ts'
 import type { Fix } from '../diagnosis.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
@@ -26,10 +26,6 @@ export function integerBytes(value: bigint, width: number): Uint8Array {
   return bytes
 }
 
-/** How many bytes the changes add. */
-export const growthOf = (changes: readonly Splice[]): number =>
-  changes.reduce((sum, { start, end, bytes }) => sum + bytes.length - (end - start), 0)
-
 export const isEffective = (bytes: Uint8Array, change: Splice): boolean =>
   !sameBytes(bytes.subarray(change.start, change.end), change.bytes)
 
@@ -54,34 +50,3 @@ export function fixOf(bytes: Uint8Array, fixed: Uint8Array, changes: readonly Sp
   while (tail < shorter - start && bytes[bytes.length - 1 - tail] === fixed[fixed.length - 1 - tail]) tail++
   return { start, end: bytes.length - tail, bytes: fixed.slice(start, fixed.length - tail), changes }
 }
-
-/** Combines two rounds of changes into one. `second` applies to the result of `first`, and gives `fixed`. */
-export function composeChanges(first: readonly Splice[], second: readonly Splice[], fixed: Uint8Array): Splice[] {
-  let shift = 0
-  // All ranges are in the intermediate bytes.
-  const ranges = first
-    .toSorted(byOffset)
-    .map((change) => {
-      const start = change.start + shift
-      shift += growthOf([change])
-      return { start, end: start + change.bytes.length, before: growthOf([change]), after: 0 }
-    })
-    .concat(second.map((change) => ({ start: change.start, end: change.end, before: 0, after: growthOf([change]) })))
-    .sort(byOffset)
-  const changes: Splice[] = []
-  let [before, after] = [0, 0]
-  for (let i = 0; i < ranges.length;) {
-    const [start, from] = [ranges[i]!.start - before, ranges[i]!.start + after]
-    let end = 0
-    do {
-      const range = ranges[i++]!
-      end = Math.max(end, range.end)
-      before += range.before
-      after += range.after
-    } while (i < ranges.length && ranges[i]!.start < end)
-    changes.push({ start, end: end - before, bytes: fixed.slice(from, end + after) })
-  }
-  return changes
-}
-
-const byOffset = (a: Range, b: Range): number => a.start - b.start || a.end - b.end

@@ -2,7 +2,7 @@
  * Corrects one mistake in all batches of a frame. It follows the bytes, not the layout's problems: those are limited in
  * number, and a wrong length hides the batches after it.
  */
-import type { Splice } from '../../bytes/byte-arrays.ts'
+import { byOffset, growthOf, type Splice } from '../../bytes/byte-arrays.ts'
 import { crc32c } from '../../bytes/crc32c.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import type { Range } from '../../bytes/range.ts'
@@ -12,7 +12,7 @@ import type { Layout } from '../../layout/layout.ts'
 import { BATCH_OFFSETS } from '../../records/batch-header.ts'
 import { MIN_RECORD_BYTES } from '../../records/read-records.ts'
 import { BATCH_HEADER, CRC_START, LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
-import { growthOf, int32Bytes } from './change-bytes.ts'
+import { int32Bytes } from './change-bytes.ts'
 
 /** Where a batch begins, and where its length says that it ends. */
 export interface BatchSite extends Range {
@@ -73,7 +73,7 @@ export function fixEveryBatch<T extends BatchFix>(
     }
     if (growth !== 0 && set.lead !== undefined) changes.push(growLength(layout, set.lead, growth))
   }
-  return { fixes, changes: changes.sort((a, b) => a.start - b.start || a.end - b.end) }
+  return { fixes, changes: changes.sort(byOffset) }
 }
 
 function growLength(layout: Layout, row: number, growth: number): Splice {
