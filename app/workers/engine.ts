@@ -39,7 +39,6 @@ import {
   type Layout,
   type SchemaSources,
   withLateRecords,
-  withRewrites,
   ZERO_UUID,
 } from '../../codec/index.ts'
 import { countLines, ItemLister } from './paste-items.ts'
@@ -201,8 +200,8 @@ export function diagnoseFrame(
   spec: Partial<FrameSpec>,
   { expectedCorrelationId, request, lateRecords = [] }: DiagnosisContext = {},
 ): WorkerDiagnosis {
-  const alone = withLateRecords(diagnose(bytes, { ...spec, expectedCorrelationId }), lateRecords)
-  const whole = request ? withRewrites(alone, decodeAs(request.bytes, request.spec)) : alone
+  const requestLayout = request && decodeAs(request.bytes, request.spec)
+  const whole = withLateRecords(diagnose(bytes, { ...spec, expectedCorrelationId, requestLayout }), lateRecords)
   const { layout: _, ...found } = whole
   const diagnosis = { ...found, remarks: found.remarks.map((remark) => ({ ...remark, text: formatRemark(remark) })) }
   return { ...diagnosis, finding: findMain(diagnosis), causes: listCauses(diagnosis), isMisread: isMisread(whole) }

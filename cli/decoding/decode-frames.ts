@@ -16,7 +16,6 @@ import {
   RecordReader,
   withLateRecords,
   withRecords,
-  withRewrites,
   worstOf,
   type LayoutVerdict,
   type ResponseMismatch,
@@ -114,8 +113,8 @@ export async function* decodeFrames(
   for (const [id, name] of topicNames) reader.nameTopic(id, name)
   for await (const found of frames) {
     const request = found.request ?? requests.remove(found.partner)
-    const alone = diagnoseFound(found, { ...(!found.sure && markerKeyIn(topic, found.bytes)), ...chosen })
-    const diagnosed = request ? withRewrites(alone, request) : alone
+    const marker = !found.sure && markerKeyIn(topic, found.bytes)
+    const diagnosed = diagnoseFound(found, { ...marker, ...chosen, requestLayout: request })
     const read = topic === undefined ? diagnosed.layout : readAs(diagnosed.layout, '', `topic:${topic}`)
     const frame = {
       index,

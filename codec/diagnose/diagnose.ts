@@ -9,7 +9,7 @@
  *
  * A hypothesis (hypotheses/) yields attempts such as "insert a tag buffer at offset 0x12". An attempt becomes an
  * explanation only if the bytes then decode cleanly (cause/try-attempts.ts). Its score is the plausibility of the decoded
- * values minus the cost of the mistake. Without a convincing explanation, the root cause comes from the decoder's first
+ * values minus the cost of the mistake, and cause/rank.ts orders them. Without a convincing explanation, the root cause comes from the decoder's first
  * severe problem (root-cause.ts). An explanation with little evidence is only a possible cause (cause/doubts.ts). A `Meter`
  * limits the number of decodes, so that no input takes long.
  */
@@ -18,11 +18,12 @@ import { plainBytes } from '../bytes/plain-bytes.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
 import { worstOf } from '../layout/problem.ts'
-import { hasSecrets, secretsIn } from '../layout/secrets.ts'
 import { type Candidate, candidatesFor } from './recognise/candidates.ts'
 import { type Chosen, requestAt } from './possible-specs.ts'
 import { type Diagnosis, type Explanation, type Foreign, isNested, type Remark } from './diagnosis.ts'
 import { withDoubts } from './cause/doubts.ts'
+import { withSecrets } from './cause/fix-secrets.ts'
+import { rank } from './cause/rank.ts'
 import { explainNestedValues } from './cause/nested-repairs.ts'
 import { type Hypothesis, Probe } from './hypotheses/probe.ts'
 import { decodesCleanly, isStructural, severeProblems } from './severe-problems.ts'
@@ -47,34 +48,13 @@ import {
   UNRECOGNISED_FORMAT,
   usualHeaderVersion,
 } from '../frame/frame-spec.ts'
-import { decodeAs, decodePlain } from '../frame/decode.ts'
+import { decodePlain } from '../frame/decode.ts'
 import { remarksOn } from './remarks.ts'
 import { isCompleteSpec, recognise, type Recognised } from './recognise/recognise.ts'
 import { consequencesOf, HIDDEN_BATCH_MISTAKES, rootCauseOf } from './root-cause.ts'
-import { spliced } from '../bytes/byte-arrays.ts'
 import { strictBreaks } from './hypotheses/strict-break.ts'
-import { BATCH_HYPOTHESES, costOf, ranked, tryHypotheses } from './cause/try-attempts.ts'
+import { BATCH_HYPOTHESES, costOf, tryHypotheses, verifyHypotheses } from './cause/try-attempts.ts'
 import { MIN_ALTERNATIVE_SCORE } from './weights.ts'
-
-/** Marks the new bytes of a fix that are a password or a token. Some fixes rewrite a whole body. */
-function withSecrets(bytes: Uint8Array, explanation: Explanation): Explanation {
-  const { fix, fixedSpec } = explanation
-  if (!fix || !fixedSpec) return explanation
-  const secrets = secretsIn(decodeAs(spliced(bytes, fix.changes), fixedSpec))
-  let grown = 0
-  const changes = fix.changes
-    .toSorted((a, b) => a.start - b.start)
-    .map((change) => {
-      const from = change.start + grown
-      const { length } = change.bytes
-      grown += length - (change.end - change.start)
-      const inside = secrets
-        .map(({ start, end }) => ({ start: Math.max(0, start - from), end: Math.min(length, end - from) }))
-        .filter(({ start, end }) => start < end)
-      return inside.length === 0 ? change : { ...change, secrets: inside }
-    })
-  return { ...explanation, fix: { ...fix, changes } }
-}
 
 /** How many times one frame may be decoded to explain a mistake. */
 export const MAX_READS_PER_FRAME = 1200
@@ -99,15 +79,25 @@ const ALL_HYPOTHESES: readonly Hypothesis[] = [
   surplusBytes,
 ]
 
+export interface DiagnoseOptions extends Chosen {
+  readonly expectedCorrelationId?: number
+  /**
+   * The request, if the bytes are its response. It ranks their explanations, and gives them rewrites.
+   * @internal
+   */
+  readonly requestLayout?: Layout | undefined
+}
+
 /**
  * Diagnoses one frame, record set or value. Never throws on bytes; throws RangeError for a format that does not exist.
  * `known` has the result of an earlier recognition, its layout, and the decode budget.
  */
 export function diagnose(
   given: Uint8Array,
-  { expectedCorrelationId: expectedId, ...chosen }: Chosen & { readonly expectedCorrelationId?: number } = {},
+  options: DiagnoseOptions = {},
   known?: Recognised & { readonly layout: Layout; readonly reads?: number },
 ): Diagnosis {
+  const { expectedCorrelationId: expectedId, requestLayout, ...chosen } = options
   const bytes = plainBytes(given)
   const meter = new Meter().part(known?.reads ?? MAX_READS_PER_FRAME)
   const found = known && sameSpec(known.spec, chosen) ? known : recogniseFirstFrame(bytes, chosen, meter)
@@ -117,17 +107,9 @@ export function diagnose(
   const probe = new Probe(bytes, spec, plain, meter)
   const hasNoFrame = foreign !== undefined || spec.format === UNRECOGNISED_FORMAT
   const lacksSize = lacksSizeBy(spec, chosen)
-  const explanations = hasNoFrame
-    ? []
-    : withDoubts(
-        probe,
-        explanationsOf(
-          probe,
-          candidates.filter((one) => !sameSpec(one.spec, found.spec)),
-          chosen,
-          expectedId,
-        ),
-      )
+  const others = candidates.filter((one) => !sameSpec(one.spec, found.spec))
+  const request = isRequestOf(requestLayout, plain) ? requestLayout : undefined
+  const explanations = hasNoFrame ? [] : withDoubts(probe, explanationsOf(probe, others, chosen, expectedId, request))
   const causes = explanations.filter(({ doubt }) => doubt !== 'cut')
   const rootCause = rootCauseOf(plain, causes, foreign, lacksSize)
   const { opened: layout } = probe
@@ -145,13 +127,16 @@ export function diagnose(
     problems: layout.problems,
     ...strictBreaks(plain, foreign),
     ...(rootCause ? { rootCause, consequences: consequencesOf(layout.problems, rootCause, causes[0]) } : {}),
-    explanations: hasSecrets(layout) ? explanations.map((one) => withSecrets(bytes, one)) : explanations,
+    explanations: explanations.map((one) => withSecrets(one, layout)),
     remarks,
     ...(foreign ? { foreign } : {}),
     steps: meter.steps + layout.steps,
     tried: meter.tried,
   }
 }
+
+const isRequestOf = (request: Layout | undefined, { subject }: Layout): boolean =>
+  subject.side === 'response' && request?.subject.side === 'request' && request.subject.apiKey === subject.apiKey
 
 /** Whether a missing size is a mistake, and not just the part of a frame that was chosen. */
 const lacksSizeBy = ({ format, side }: FrameSpec, chosen: Chosen): boolean =>
@@ -193,6 +178,7 @@ function explanationsOf(
   others: readonly Candidate[],
   chosen: Chosen,
   expectedId?: number,
+  request?: Layout,
 ): Explanation[] {
   // Records that decode after a shifted header leave no room for another cause. Compressed ones show no problem at all.
   const shifted = tryHypotheses(probe, [wrongBatchField])
@@ -202,8 +188,8 @@ function explanationsOf(
   if (!severe.some(isStructural)) return tryHypotheses(probe, [wrongChecksum])
   if (probe.spec.sizeWidth !== undefined) return tryHypotheses(probe, [oddSize])
   if (probe.missing > MAX_SIZE_ERROR) return tryHypotheses(probe, TRUNCATED_FRAME_HYPOTHESES)
-  const found = tryHypotheses(probe, ALL_HYPOTHESES)
-  return ranked([...preferStatedVersion(found), ...otherExplanations(probe, others, chosen)])
+  const found = [...verifyHypotheses(probe, ALL_HYPOTHESES), ...otherExplanations(probe, others, chosen)]
+  return rank(found, { layout: probe.layout, request })
 }
 
 /** The mistakes that do not stop decoding. Those of the frame come before those inside its nested formats. */
@@ -214,15 +200,6 @@ function explainSoundBytes(probe: Probe, lacksSize: boolean, expectedId?: number
   const comesFirst = ({ code }: Explanation): boolean =>
     code === 'size-missing' ? lacksSize : code !== 'value-version' || fitsOtherVersion
   return found.some(comesFirst) ? [...found, ...nested] : [...nested, ...found]
-}
-
-/** A body in the wrong encoding often is a valid body of another version. The fix that keeps the stated version comes first. */
-function preferStatedVersion(found: readonly Explanation[]): Explanation[] {
-  const limit =
-    found.find(({ code, also }) => !also && (code === 'classic-body' || code === 'flexible-body'))?.score ?? Infinity
-  return found.map((one) =>
-    one.code === 'other-version' && limit > 0 && one.score >= limit ? { ...one, score: limit - 1 } : one,
-  )
 }
 
 /** What else the bytes could be, if they do not fit the requested spec. */

@@ -6,9 +6,10 @@ import { crc32c } from '../../bytes/crc32c.ts'
 import { getApi } from '../../catalog/apis.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { fixOf, withSizeChange } from '../hypotheses/change-bytes.ts'
-import { type Cause, type Fix, type Explanation, type ExplanationCode, WHOLE_FRAME_CODES } from '../diagnosis.ts'
+import { type Cause, type Fix, type Explanation, type ExplanationCode } from '../diagnosis.ts'
 import { isWeak } from './doubts.ts'
 import { withLeadPerElement, type WithMisfit, withNeighbours } from './equal-fits.ts'
+import { rank } from './rank.ts'
 import { decodesCleanly, severeProblems, lacksOnlyItsEnd } from '../severe-problems.ts'
 import { wrongBatchField } from '../hypotheses/batch-fields.ts'
 import { recordNumbers } from '../hypotheses/record-numbers.ts'
@@ -25,7 +26,7 @@ import type { FixAttempt, Hypothesis } from '../hypotheses/probe.ts'
 import { locationOf, Probe } from '../hypotheses/probe.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { hasHeader, hasSize, usualHeaderVersion } from '../../frame/frame-spec.ts'
-import { DEFAULT_MISTAKE_COST, MAX_SCORE_GAPS, RIVAL_MARGIN, MISTAKE_COSTS, SIZE_AGREES_BONUS } from '../weights.ts'
+import { DEFAULT_MISTAKE_COST, MISTAKE_COSTS, SIZE_AGREES_BONUS } from '../weights.ts'
 
 export const costOf = (code: ExplanationCode): number => MISTAKE_COSTS[code] ?? DEFAULT_MISTAKE_COST
 
@@ -41,12 +42,12 @@ export const BATCH_HYPOTHESES: readonly Hypothesis[] = [
   recordNumbers,
 ]
 
-/** The largest number of explanations with the same code. */
-const MAX_PER_CODE = 4
-const MAX_EXPLANATIONS = 16
-
 /** The explanations that fit, best first. */
-export function tryHypotheses(probe: Probe, hypotheses: readonly Hypothesis[], isFollowUp = false): Explanation[] {
+export const tryHypotheses = (probe: Probe, hypotheses: readonly Hypothesis[], isFollowUp = false): Explanation[] =>
+  rank(verifyHypotheses(probe, hypotheses, isFollowUp))
+
+/** The explanations that fit, each once. */
+export function verifyHypotheses(probe: Probe, hypotheses: readonly Hypothesis[], isFollowUp = false): Explanation[] {
   const tried: Tried[] = []
   for (const hypothesis of hypotheses)
     for (const attempt of hypothesis(probe)) {
@@ -60,45 +61,7 @@ export function tryHypotheses(probe: Probe, hypotheses: readonly Hypothesis[], i
     const known = found.get(key)
     if (!known || explanation.score > known.score) found.set(key, explanation)
   }
-  return ranked(Array.from(found.values(), ({ fixed: _, misfit: __, ...explanation }) => explanation))
-}
-
-/** An older version reads a UUID in text as the topic's name, and text scores higher than an id. But few topics have such a name. */
-function preferWrittenUuid(explanations: readonly Explanation[]): readonly Explanation[] {
-  const scores = explanations.filter(({ code }) => code === 'uuid-form').map(({ score }) => score)
-  if (scores.length === 0) return explanations
-  const limit = Math.floor(Math.max(...scores)) - RIVAL_MARGIN
-  const readsName = ({ code }: Explanation): boolean => code === 'other-version' || code === 'other-api'
-  return explanations.map((one) => (readsName(one) && one.score > limit ? { ...one, score: limit } : one))
-}
-
-/** Content that is whole in another version also reads as the stated one in the wrong encoding, and classic lengths score higher. */
-function preferValueVersion(explanations: readonly Explanation[]): readonly Explanation[] {
-  const scores = explanations.filter(({ code }) => code === 'value-version').map(({ score }) => score)
-  if (scores.length === 0) return explanations
-  const limit = Math.max(...scores) - RIVAL_MARGIN
-  return explanations.map((one) =>
-    WHOLE_FRAME_CODES.has(one.code) && one.score > limit ? { ...one, score: limit } : one,
-  )
-}
-
-/** Best first, and of equal scores the one with fewer mistakes. There is a limit for each code. */
-export function ranked(all: readonly Explanation[]): Explanation[] {
-  const explanations = preferValueVersion(preferWrittenUuid(all))
-  const counts = new Map<ExplanationCode, number>()
-  const best = Math.max(...explanations.map(({ score }) => score))
-  return explanations
-    .toSorted((a, b) => b.score - a.score || (a.also?.length ?? 0) - (b.also?.length ?? 0))
-    .filter(({ score, also, asIs, doubt }, i) => {
-      if (also || doubt === 'values') return score > best - MAX_SCORE_GAPS.weak
-      return asIs || score > best - (i < 3 ? MAX_SCORE_GAPS.leading : MAX_SCORE_GAPS.later)
-    })
-    .filter(({ code }) => {
-      const count = (counts.get(code) ?? 0) + 1
-      counts.set(code, count)
-      return count <= MAX_PER_CODE
-    })
-    .slice(0, MAX_EXPLANATIONS)
+  return Array.from(found.values(), ({ fixed: _, misfit: __, ...explanation }) => explanation)
 }
 
 /** The identity of an explanation: what it corrects, or how it reads the bytes. */

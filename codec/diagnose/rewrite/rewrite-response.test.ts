@@ -19,7 +19,6 @@ import { someOf } from '../../testdata/runs.ts'
 import { diagnose } from '../diagnose.ts'
 import { formatExplanation } from '../wording/format-diagnosis.ts'
 import { rewriteResponse } from './rewrite-response.ts'
-import { withRewrites } from './with-rewrites.ts'
 
 function layOut(api: ApiInfo, side: Side, version: number, body: Value): Layout {
   const spec = { side, apiKey: api.apiKey, version }
@@ -135,8 +134,8 @@ function explain(
   const whole = layOut(api, 'response', from, response)
   const start = format === 'size+header+body' ? 0 : whole.start(whole.row(format === 'body' ? 'body' : 'header'))
   const bytes = whole.bytes.slice(start)
-  const alone = diagnose(bytes, { format, side: 'response', apiKey: api.apiKey, version: to })
-  const { explanations } = withRewrites(alone, layOut(api, 'request', to, request))
+  const requestLayout = layOut(api, 'request', to, request)
+  const { explanations } = diagnose(bytes, { format, side: 'response', apiKey: api.apiKey, version: to, requestLayout })
   const explanation = explanations.find(({ code }) => code === 'other-version' || code === 'error-35-v0')!
   const { rewrite } = explanation
   if (rewrite) {
@@ -228,13 +227,13 @@ it.each([
 ])('makes the rewrite of %s v%i to v%i with %i elements the cause, before %s', (name, from, to, count) => {
   const api = getApi(name)!
   const [response, request] = [example(api, 'response', from, count), example(api, 'request', to, count)]
-  const alone = diagnose(response.bytes, {
+  const { rootCause, explanations } = diagnose(response.bytes, {
     format: 'size+header+body',
     side: 'response',
     apiKey: api.apiKey,
     version: to,
+    requestLayout: request,
   })
-  const { rootCause, explanations } = withRewrites(alone, request)
   const expected = rewriteResponse(response, request, to)
   expect(rootCause?.code).toBe(explanations[0]!.code)
   const { rewrite, fix = rewrite!.fix } = explanations[0]!
