@@ -1,5 +1,5 @@
 /** The problems of a frame in sentences, shown below the tree and below the bytes. */
-import type { Fix, Explanation, Severity } from '../../codec/index.ts'
+import type { Fix, OfferedRepair, Severity } from '../../codec/index.ts'
 import {
   plural,
   describePrinted,
@@ -21,6 +21,7 @@ import {
   isBroken,
   isMisread,
   isNested,
+  listRepairs,
   UNRECOGNISED_FORMAT,
   withoutViolations,
   severityOfMismatch,
@@ -75,8 +76,10 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
   const offered = [
     ...explanations.map((explanation) => [
       `${paint('bold', explanationTitle(explanation))}${unlessPrinted(formatExplanation(explanation))}`,
-      ...fixText(explanation, layout.bytes, secrets, showSecrets),
-      ...rewriteText(explanation, layout.bytes, secrets, showSecrets),
+      ...listRepairs(explanation).flatMap((repair) => [
+        ...fixText(repair, layout.bytes, secrets, showSecrets),
+        ...rewriteText(repair, layout.bytes, secrets, showSecrets),
+      ]),
     ]),
     ...others.slice(0, MAX_ALTERNATIVES).map(({ what, why }) => [`${paint('bold', what)}: ${why}`]),
   ]
@@ -135,12 +138,11 @@ function moreText(others: readonly OtherFit[]): string[] {
 
 /** The bytes that a fix changes, and the new bytes. */
 function fixText(
-  { rewrite, fix = rewrite?.fix }: Explanation,
+  { fix: { changes } }: OfferedRepair,
   bytes: Uint8Array,
   secrets: Parameters<typeof hexPairs>[1],
   showSecrets: boolean,
 ): string[] {
-  const changes = fix?.changes ?? []
   const shown = changes.slice(0, MAX_CHANGES).map((change) => changeText(change, bytes, secrets, showSecrets))
   const more = changes.length - MAX_CHANGES
   return more > 0 ? [...shown, `and ${plural(more, 'more change')} (--format json has the whole fix)`] : shown
@@ -148,7 +150,7 @@ function fixText(
 
 /** The whole response after a rewrite, which can change more places than anyone would correct by hand. */
 function rewriteText(
-  { rewrite }: Explanation,
+  { rewrite }: OfferedRepair,
   bytes: Uint8Array,
   secrets: Parameters<typeof hexPairs>[1],
   showSecrets: boolean,

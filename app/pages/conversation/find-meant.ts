@@ -1,5 +1,5 @@
 /** Decides whether a pasted frame is shown as it was meant, and finds the rows of its mistakes there. */
-import { hasSecrets, isMissingRow, type Layout, layoutAsMeant, spliced } from '../../../codec/index.ts'
+import { hasSecrets, isMissingRow, type Layout, layoutAsMeant, listRepairs, spliced } from '../../../codec/index.ts'
 import type { Mistake } from '../../document/shown-bytes.ts'
 import { layoutOf, NO_FORMATS } from '../../document/source.ts'
 import { findPath } from '../../viewer/diagnosis/mistakes.ts'
@@ -14,9 +14,10 @@ export function findMeant(
 ): MeantFrame | undefined {
   // A wrong checksum moves no field.
   if (layout.problems.length > 0 && layout.problems.every(({ code }) => code === 'crc-mismatch')) return undefined
-  const { rewrite, fix = rewrite?.fix, fixedSpec = rewrite?.spec, problems = [] } = explanation ?? {}
-  if (!fix || !fixedSpec || !mistakes || problems.length > 0 || mistakes.some(({ hedge }) => hedge)) return undefined
-  const fixed = layoutOf({ bytes: spliced(bytes, fix.changes), spec: fixedSpec, formats: NO_FORMATS })
+  const [repair] = explanation?.problems.length === 0 ? listRepairs(explanation) : []
+  if (!repair || !mistakes || mistakes.some(({ hedge }) => hedge)) return undefined
+  const { fix, spec } = repair
+  const fixed = layoutOf({ bytes: spliced(bytes, fix.changes), spec, formats: NO_FORMATS })
   // A malformed frame masks more than the fixed one would, in case its lengths are wrong.
   if (!secretsShown && (hasSecrets(layout) || hasSecrets(fixed))) return undefined
   const meant = layoutAsMeant(layout, fixed, fix.changes)

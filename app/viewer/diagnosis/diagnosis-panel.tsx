@@ -7,13 +7,14 @@ import {
   type Explanation,
   explanationTitle,
   findStop,
-  type Fix,
   formatExplanation,
   formatNumber,
   plural,
   hexDigits,
   hexText,
   type Layout,
+  listRepairs,
+  type OfferedRepair,
   type PlacedSplice,
   placeSplices,
   type Range,
@@ -28,7 +29,7 @@ import { Phrase } from '../../ui/phrase.tsx'
 import { useFocusAfter } from '../../ui/use-focus-after.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
-import { afterFix, fixOf, type FrameVerdict, needsCard, type NextStep } from './verdict.ts'
+import { afterRepair, type FrameVerdict, needsCard, type NextStep } from './verdict.ts'
 import { Causes } from './causes.tsx'
 import { findPath } from './mistakes.ts'
 import { type FrameRemark, listOtherExplanations, listRemarks } from './remarks.ts'
@@ -44,12 +45,11 @@ const MAX_CHANGE_BYTES = 16
 
 interface FixPreviewProps {
   readonly layout: Layout
-  readonly fix: Fix
-  readonly rewrite: Explanation['rewrite']
+  readonly repair: OfferedRepair
 }
 
 /** The bytes that a fix would change, old and new, with their offsets and the bytes around them. */
-function FixPreview({ layout, fix, rewrite }: FixPreviewProps) {
+function FixPreview({ layout, repair: { fix, rewrite } }: FixPreviewProps) {
   const { bytes } = layout
   const secretsShown = useView((view) => view.secretsShown)
   const secrets = secretsShown ? [] : secretsIn(layout)
@@ -116,7 +116,7 @@ const offersAsIs = ({ asIs, rewrite }: Explanation): boolean => asIs && !rewrite
 /** One explanation of broken bytes: what it means, and the ways to follow it. */
 function ExplanationItem({ explanation, layout, onStep }: ExplanationItemProps) {
   const { asIs, problems } = explanation
-  const fix = fixOf(explanation)
+  const [repair] = listRepairs(explanation)
   const sentence = withRowLabels(formatExplanation(explanation))
   const { bytes } = layout
   return (
@@ -127,7 +127,7 @@ function ExplanationItem({ explanation, layout, onStep }: ExplanationItemProps) 
         <Phrase as="small">
           {specLabel(explanation)}
           {problems.length === 0 ? ', decodes to the last byte' : `, ${String(problems.length)} problems remain`}
-          {!asIs && fix ? ' after the fix' : ''}
+          {!asIs && repair ? ' after the fix' : ''}
         </Phrase>
       </div>
       <div className="explanation-actions">
@@ -136,15 +136,13 @@ function ExplanationItem({ explanation, layout, onStep }: ExplanationItemProps) 
             Decode this way
           </Button>
         )}
-        {fix && (
-          <Button variant="line" onClick={() => onStep(afterFix(bytes, explanation))}>
+        {repair && (
+          <Button variant="line" onClick={() => onStep(afterRepair(bytes, repair))}>
             Apply fix
           </Button>
         )}
       </div>
-      <div className="explanation-fix">
-        {fix && <FixPreview layout={layout} fix={fix} rewrite={explanation.rewrite} />}
-      </div>
+      <div className="explanation-fix">{repair && <FixPreview layout={layout} repair={repair} />}</div>
     </li>
   )
 }
@@ -207,7 +205,7 @@ function TakenExplanation({ frame, onStep }: Pick<ExplanationItemProps, 'onStep'
   const { explanation, mistakes = [] } = frame.verdict
   const layout = useDocument(frame.shown.document, (state) => state.layout)
   if (!explanation) return null
-  const fix = fixOf(explanation)
+  const [repair] = listRepairs(explanation)
   // The causes give the new size in words.
   const isTold = ({ start, end }: Range): boolean =>
     (start === 0 && end === 4) || mistakes.some(({ range, replacement }) => replacement && range?.start === start)
@@ -222,10 +220,10 @@ function TakenExplanation({ frame, onStep }: Pick<ExplanationItemProps, 'onStep'
           Decode this way, without a fix
         </button>
       )}
-      {fix && !fix.changes.every(isTold) && (
+      {repair && !repair.fix.changes.every(isTold) && (
         <details onToggle={revealIfOpen}>
           <summary>What the fix changes</summary>
-          <FixPreview layout={layout} fix={fix} rewrite={explanation.rewrite} />
+          <FixPreview layout={layout} repair={repair} />
         </details>
       )}
     </>

@@ -1,8 +1,8 @@
 /** What there is to say about a frame besides its verdict and its causes. */
-import { type Explanation, formatProblem, sameBytes, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
+import { type Explanation, formatProblem, listRepairs, sameBytes, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
-import { afterFix, describeViolation, fixOf, type JudgedState, judgeState, listProblems } from './verdict.ts'
+import { afterRepair, describeViolation, type JudgedState, judgeState, listProblems } from './verdict.ts'
 
 export interface FrameRemark {
   readonly text: string
@@ -43,6 +43,8 @@ export function listRemarks(
 export function listOtherExplanations({ verdict, diagnosis }: JudgedFrame, { bytes }: JudgedState): Explanation[] {
   const { fix, explanation: taken } = verdict
   const hasSameFix = (one: Explanation): boolean =>
-    fix !== undefined && 'bytes' in fix && fixOf(one) !== undefined && sameBytes(afterFix(bytes, one).bytes, fix.bytes)
+    fix !== undefined &&
+    'bytes' in fix &&
+    listRepairs(one).some((repair) => sameBytes(afterRepair(bytes, repair).bytes, fix.bytes))
   return diagnosis?.explanations.filter((one) => one !== taken && !hasSameFix(one)) ?? []
 }

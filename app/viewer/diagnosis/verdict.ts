@@ -15,6 +15,7 @@ import {
   isValueProblem,
   judgeLayout,
   labelValue,
+  listRepairs,
   sameBytes,
   smallestFrame,
   specLabel,
@@ -26,6 +27,7 @@ import {
   type FrameSpec,
   type Layout,
   type LayoutVerdict,
+  type OfferedRepair,
   type Problem,
   type ProblemCode,
   type Range,
@@ -101,14 +103,11 @@ export const findValueWarning = ({ layout }: JudgedState): Problem | undefined =
     ? layout.problems.find((problem) => problem.severity === 'warning' && isValueProblem(problem))
     : undefined
 
-/** The changes that an explanation offers. For a response in another version, they write it in that of its request. */
-export const fixOf = ({ fix, rewrite }: Explanation): Explanation['fix'] => fix ?? rewrite?.fix
-
-export function afterFix(bytes: Uint8Array, explanation: Explanation): NextStep {
-  const fix = fixOf(explanation)
-  const spec = explanation.rewrite?.spec ?? explanation.fixedSpec ?? explanation
-  return { bytes: spliced(bytes, fix ? [fix] : []), spec: bareSpec(spec), splices: fix?.changes }
-}
+export const afterRepair = (bytes: Uint8Array, { fix, spec }: OfferedRepair): NextStep => ({
+  bytes: spliced(bytes, [fix]),
+  spec: bareSpec(spec),
+  splices: fix.changes,
+})
 
 const judged = new WeakMap<Layout, { readonly opened: unknown; readonly verdict: LayoutVerdict }>()
 
@@ -255,17 +254,19 @@ function judgeDiagnosis(
   // The worker does not look into decompressed batches, and a remark must not hide what is wrong there.
   if (!finding || (worst && !rootCause)) return undefined
   const [best] = explanations
-  const fixable = best && fixOf(best) && best.code === rootCause?.code ? best : undefined
+  const [repair] = best && best.code === rootCause?.code ? listRepairs(best) : []
   const hasOtherId = worst && diagnosis.remarks.some(({ code }) => code === 'correlation-id')
   const { layout, bytes } = state
-  const change = fixable?.fix?.changes.find(({ start }) => start > 0) ?? fixable?.fix?.changes[0]
+  // No single change of a rewrite is the mistake.
+  const changes = repair && !repair.rewrite ? repair.fix.changes : []
+  const change = changes.find(({ start }) => start > 0) ?? changes[0]
   const isMalformed = isBroken(severity) || isBroken(worst?.severity)
   return {
     level: isMalformed ? 'error' : severity === 'warning' ? 'warning' : 'ok',
     title: finding.title ?? (problem ? describeBriefly(layout, problem) : 'The bytes do not decode.'),
     note: hasOtherId
       ? 'The correlation id does not match either.'
-      : best?.doubt && fixable && !isMalformed
+      : best?.doubt && repair && !isMalformed
         ? 'This is one possible cause.'
         : undefined,
     fault: {
@@ -276,7 +277,7 @@ function judgeDiagnosis(
     },
     mistakes: isMalformed && causes ? listMistakes(layout, causes, best?.doubt !== undefined) : undefined,
     explanation: causes && best,
-    fix: fixable && afterFix(bytes, fixable),
+    fix: repair && afterRepair(bytes, repair),
   }
 }
 
