@@ -79,22 +79,20 @@ const ALL_HYPOTHESES: readonly Hypothesis[] = [
   surplusBytes,
 ]
 
-export interface DiagnoseOptions extends Chosen {
-  readonly expectedCorrelationId?: number
-  /**
-   * The request, if the bytes are its response. It ranks their explanations, and gives them rewrites.
-   * @internal
-   */
-  readonly requestLayout?: Layout | undefined
-}
-
 /**
  * Diagnoses one frame, record set or value. Never throws on bytes; throws RangeError for a format that does not exist.
  * `known` has the result of an earlier recognition, its layout, and the decode budget.
  */
 export function diagnose(
   given: Uint8Array,
-  options: DiagnoseOptions = {},
+  options: Chosen & {
+    readonly expectedCorrelationId?: number
+    /**
+     * The request, if the bytes are its response. It ranks their explanations, and gives them rewrites.
+     * @internal
+     */
+    readonly requestLayout?: Layout | undefined
+  } = {},
   known?: Recognised & { readonly layout: Layout; readonly reads?: number },
 ): Diagnosis {
   const { expectedCorrelationId: expectedId, requestLayout, ...chosen } = options

@@ -1,7 +1,7 @@
 /** Finds the frames in input of any form. The site, the CLI and the library all use it. */
 import { int32At } from '../../bytes/numbers.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
-import { diagnose, type DiagnoseOptions, MAX_READS_PER_FRAME } from '../diagnose.ts'
+import { diagnose, MAX_READS_PER_FRAME } from '../diagnose.ts'
 import type { Diagnosis, Foreign } from '../diagnosis.ts'
 import { foreignProtocol } from '../recognise/foreign.ts'
 import { type Identified, identify, IdentifyState } from '../identify/identify.ts'
@@ -167,7 +167,7 @@ function mayBePrintedValue({ connection, direction, isGuess, holes }: InputChunk
 }
 
 /** What is wrong with a found frame. `chosen` has priority over how it was recognised. A known layout is not decoded again. */
-export function diagnoseFound(frame: FoundFrame, chosen: DiagnoseOptions = {}): Diagnosis {
+export function diagnoseFound(frame: FoundFrame, chosen: Parameters<typeof diagnose>[1] = {}): Diagnosis {
   if (frame.foreign) return diagnose(frame.bytes, chosen)
   if (frame.printed?.part === 'key') return diagnose(frame.bytes, frame.spec, frame)
   // A request names its own API and version; if the caller chose others, the diagnosis says so.
