@@ -6,6 +6,7 @@
  *                                                       +-> enclosing lengths, size, checksums -> decode again
  *
  * Only a format with a schema of Kafka's is repaired, so opaque bytes and the values of applications never are.
+ * The explanations have the fact `within`, and leave the severity a warning.
  */
 import { composeSplices, growthOf, type Splice, spliced } from '../../bytes/byte-arrays.ts'
 import { writeCount } from '../../edit/enclosing-lengths.ts'

@@ -1,6 +1,6 @@
 /**
  * Lets an API's name in the text decide among the ways in which bytes decode cleanly. With a side and a version, it also
- * names bytes that have one mistake. It makes nothing certain.
+ * names bytes that have one mistake. It makes nothing certain, and does not overrule bytes that clearly are another API.
  */
 import { decodePlain } from '../../frame/decode.ts'
 import { type FrameSpec, hasHeader, hasSize, headerStart, sameSpec } from '../../frame/frame-spec.ts'

@@ -1,4 +1,8 @@
-/** Decides how to read one piece of bytes: as the user chose, as the bytes say, as the best candidate, or as the closest one. */
+/**
+ * Decides how to read one piece of bytes: as the user chose, as the bytes say, as the best candidate, or as the closest
+ * one. Bytes that fit nothing get `UNRECOGNISED_FORMAT`, unless a right size, a request header or their connection shows
+ * that they are a frame.
+ */
 import { int32At } from '../../bytes/numbers.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { MAX_SMALL_NUMBER, MIN_UNSIZED_BYTES } from '../../input/proof.ts'

@@ -6,7 +6,8 @@
  *     correlation id   ThrottleTimeMs   Topics             a sound ListOffsets response v2
  *     size             correlation id   Topics             v1, with a wrong size
  *
- * So such a size is no evidence, and the sound reading wins unless the values speak against it.
+ * So such a size is no evidence, and the sound reading wins unless the values speak against it, as when the
+ * correlation id would be ThrottleTimeMs. A sound message whose size counts itself or is little-endian keeps its size.
  */
 import { int32At } from '../../bytes/numbers.ts'
 import { decodePlain } from '../../frame/decode.ts'
