@@ -1,6 +1,7 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { encodeFragment } from '../../document/link-fragment.ts'
+import { selectionStore } from '../../document/selection.ts'
 import { PAGES } from '../../page-table.tsx'
 import { choose, find, hex, renderApp, type } from '../../testing/render-app.tsx'
 
@@ -80,4 +81,18 @@ test('two versions list the changes that their frames do not show, in either dir
   expect(schemaLine()).toBe('The schema has no other change from v13 to v12.')
   await user.selectOptions(screen.getByRole('combobox', { name: 'Convert B to version' }), 'v13')
   expect(document.querySelector('.compare-schema')).toBeNull()
+})
+
+test.each(['', 'b~'])('a link selects a field on its side, and follows the selection: at=%s', async (side) => {
+  const bytes = Buffer.from('0000001d001200030000000100036c6162000a7769726573636f706504312e3000', 'hex')
+  const spec = 'size%2Bheader%2Bbody~request~18~3'
+  const fragment = encodeFragment({ request: bytes, response: bytes })!
+  await PAGES.compare.preload?.()
+  await renderApp(`compare/?a=${spec}&b=${spec}&at=${side}body.ClientSoftwareName#${fragment}`)
+  const document = side === '' ? 'a' : 'b'
+  await waitFor(() =>
+    expect(selectionStore.getState().selected).toMatchObject({ document, path: 'body.ClientSoftwareName' }),
+  )
+  act(() => selectionStore.getState().select(document, 'header.clientId', 'tree'))
+  await waitFor(() => expect(new URLSearchParams(location.search).get('at')).toBe(`${side}header.clientId`))
 })

@@ -72,6 +72,11 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
     return () => SLOTS.forEach((slot) => conversations[slot].close())
   }, [conversations])
   useEffect(() => {
+    const left = new AbortController()
+    void comparison.selectLinked(currentUrl(), left.signal)
+    return () => left.abort()
+  }, [comparison])
+  useEffect(() => {
     const isUntouched = shown.length === 0 && !comparison.history.store.getState().canRedo
     return isUntouched ? undefined : mirrorInUrl(comparison, visit)
   }, [comparison, visit, shown])
@@ -168,6 +173,7 @@ function mirrorInUrl(comparison: ComparisonModel, visit: Visit): () => void {
   }
   const stops = [
     onFlushWrites(write),
+    selectionStore.subscribe((now, before) => now.selected === before.selected || schedule()),
     ...Object.values(comparison.store.getState()).map(({ store }) => store.subscribe(schedule)),
   ]
   return () => {
