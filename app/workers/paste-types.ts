@@ -32,6 +32,8 @@ export type FoundFrame = Omit<FrameWithRows, 'layout'> & {
   readonly topics?: KnownTopics
   /** `v11 or v12`, if nothing else about its spec is a guess. */
   readonly openVersions?: string
+  /** In a conversation: its connection's index, and how many frames of that direction and correlation id precede it. */
+  readonly position?: { readonly connection: number; readonly ordinal: number }
 }
 
 /** A printed record's key and value are separate frames. Any other frame counts as a value alone. */

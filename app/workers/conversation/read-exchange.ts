@@ -59,6 +59,16 @@ export async function readExchange(
   }
 }
 
+/** Counts the earlier frames with the same connection, direction and correlation id. */
+function countRepeats(list: FrameList, index: number): number {
+  const [id, connection, isResponse] = [list.correlationId(index), list.connection(index), list.isResponse(index)]
+  let count = 0
+  for (let other = list.first; other < index; other++)
+    if (list.correlationId(other) === id && list.connection(other) === connection)
+      count += Number(list.isResponse(other) === isResponse)
+  return count
+}
+
 /** A frame as the page shows it. Its `chunk` is its index in the list. */
 function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: readonly Gap[]): FoundFrame {
   const { spec = specOf(list, index, bytes), leftOut = [] } = list.omissions?.get(index) ?? {}
@@ -73,6 +83,7 @@ function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: rea
     spec,
     start: 0,
     chunk: index,
+    position: { connection: list.connection(index), ordinal: countRepeats(list, index) },
     printed: list.printed.get(index),
     direction: list.isResponse(index) ? 'server' : 'client',
     sure: !isMessage || spec.apiKey !== undefined,
