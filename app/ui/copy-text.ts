@@ -1,9 +1,9 @@
 /** Writes text to the clipboard. Falls back to `execCommand` if the browser refuses the Clipboard API. */
 import { say, warn } from './messages.ts'
 
-/** Copies `text` and shows a message with the outcome. `what` begins the sentence, such as `The path`. */
-export async function copyAndSay(what: string, text: string): Promise<void> {
-  if (await copyText(text)) say(`${what} is copied`)
+/** Copies `text` and shows a message with the outcome. `what` begins the sentence, such as `The path`; `form` ends it. */
+export async function copyAndSay(what: string, text: string, form?: string): Promise<void> {
+  if (await copyText(text)) say(form === undefined ? `${what} is copied` : `${what} is copied as ${form}`)
   else warn(`${what} is not copied: this browser does not let the page use the clipboard.`)
 }
 

@@ -7,6 +7,14 @@ export type ThemeChoice = 'system' | 'light' | 'dark'
 /** The dialogs that any page can open. */
 export type DialogName = 'apis' | 'help' | 'schemas' | 'send' | 'share'
 
+/** Bytes of a document, or of the content of its compressed `row`. */
+export interface PicturedBytes {
+  readonly document: string
+  readonly row: string | undefined
+  readonly start: number
+  readonly end: number
+}
+
 export interface ViewState {
   /** `system` follows the device. */
   readonly theme: ThemeChoice
@@ -16,6 +24,8 @@ export interface ViewState {
   readonly foldedGroups: readonly string[]
   /** The dialog that is open, or null. */
   readonly dialog: DialogName | null
+  /** Set while Share is open for a picture of these bytes. */
+  readonly pictured: PicturedBytes | null
   /** How many parts of the page have something for Share in the top bar. */
   readonly sharers: number
   /** Whether passwords and tokens are shown. */
@@ -27,6 +37,7 @@ export interface ViewState {
   readonly wrapDescriptions: (wraps: boolean) => void
   readonly showTables: (shown: boolean) => void
   readonly openDialog: (dialog: DialogName | null) => void
+  readonly openPicture: (pictured: PicturedBytes) => void
   readonly showSecrets: (shown: boolean) => void
   readonly setTheme: (theme: ThemeChoice) => void
   readonly setSidebarOpen: (open: boolean) => void
@@ -47,6 +58,7 @@ function createViewStore() {
     sidebarOpen: undefined,
     foldedGroups: FOLDED_AT_FIRST,
     dialog: null,
+    pictured: null,
     sharers: 0,
     secretsShown: false,
     wrapsDescriptions: true,
@@ -59,7 +71,8 @@ function createViewStore() {
       writePreference('descriptions', wrapsDescriptions ? 'wrap' : 'truncate')
       set({ wrapsDescriptions })
     },
-    openDialog: (dialog) => set({ dialog }),
+    openDialog: (dialog) => set({ dialog, pictured: null }),
+    openPicture: (pictured) => set({ dialog: 'share', pictured }),
     showSecrets: (secretsShown) => set({ secretsShown }),
     setTheme: (theme) => {
       writePreference('theme', theme)

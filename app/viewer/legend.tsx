@@ -9,6 +9,7 @@ import {
   REGION_NAMES,
   REGIONS,
   type Layout,
+  type Range,
   type Region,
   UNRECOGNISED_FORMAT,
 } from '../../codec/index.ts'
@@ -17,7 +18,7 @@ import { type ShownBytes, shownLayouts, useDocument } from '../document/shown-by
 import { translateMode } from '../text/translate-mode.ts'
 import { Phrase } from '../ui/phrase.tsx'
 import { GridStatus } from './grid/grid-status.tsx'
-import { countShares, type Share } from './grid/segments.ts'
+import { countShares, countSharesIn, type Share } from './grid/segments.ts'
 import './legend.css'
 
 type LegendFrame = Pick<ShownBytes, 'document' | 'meant'>
@@ -59,7 +60,17 @@ export function FramesLegend({ frames, ...legend }: FramesLegendProps) {
   return <Legend {...legend} subjects={subjects} regions={regions} shares={shares} isChanged={isChanged} />
 }
 
+/** The legend of some bytes of a layout. */
+export function PartLegend({ layout, range }: { readonly layout: Layout; readonly range: Range }) {
+  const shares = countSharesIn(layout, range)
+  const regions = shares.flatMap(({ region }) => region ?? [])
+  const subjects = regions.length === 0 ? [] : [layout.subject]
+  return <Legend subjects={subjects} regions={regions} shares={shares} shadedRegion={regions[0]} />
+}
+
 interface LegendProps {
+  /** The region whose colour shows the shades of length and content. */
+  readonly shadedRegion?: Region | undefined
   /** Whether the page has a grid, with ticks and corners. */
   readonly hasMarks?: boolean
   /** Whether a corner marks changed bytes just now. */
@@ -93,7 +104,7 @@ export function Legend(props: LegendProps) {
         ))}
         {sizeOf(null) && <li className="legend-undecoded">not decoded {sizeOf(null)}</li>}
         {isDecoded && (
-          <li className="legend-shades" data-region="request">
+          <li className="legend-shades" data-region={props.shadedRegion ?? 'request'}>
             length, then content
           </li>
         )}

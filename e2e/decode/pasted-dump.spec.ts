@@ -51,7 +51,10 @@ for (const { connections, ids, edited } of CASES)
   test(`an edit belongs to one frame, if ${connections} connections send the ids ${ids.join(', ')}`, async ({
     page,
   }) => {
-    const exchanges = page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option')
+    const exchanges = page
+      .getByRole('listbox', { name: 'Exchanges' })
+      .getByRole('option')
+      .filter({ hasText: 'Heartbeat' })
     const open = async (): Promise<void> => {
       await page.getByRole('button', { name: 'Open as a conversation' }).click()
       await page.getByRole('tab', { name: /Exchanges/ }).click()

@@ -154,7 +154,7 @@ test.describe('fields', () => {
     await expectValue(page, 'request', 'body.Topics[0].Partitions', '50 elements')
     await page.getByRole('button', { name: 'Copy the request as' }).click()
     await pick(page, 'Hex')
-    await expect(page.getByText(/is copied$/)).toBeVisible()
+    await expect(page.getByText(/is copied as Hex$/)).toBeVisible()
     const copied = await page.evaluate(() => navigator.clipboard.readText())
     const layout = decodeFrame(Buffer.from(copied.replace(/\s/g, ''), 'hex'), { side: 'request' })
     for (let i = 0; i < 50; i++) {

@@ -36,7 +36,7 @@ test('on plain HTTP, a dialog and a menu copy their text', async ({ page, baseUR
 
   await page.getByRole('button', { name: /^Copy/ }).first().click()
   await page.getByRole('menuitem', { name: 'Base64' }).click()
-  await expect(page.getByText('Base64 is copied')).toBeVisible()
+  await expect(page.getByText('is copied as Base64')).toBeVisible()
   expect(Buffer.from(await readClipboard(page), 'base64').toString('latin1')).toContain('\0\x04mine')
 })
 

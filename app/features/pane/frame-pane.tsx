@@ -170,7 +170,7 @@ export function FramePane(props: FramePaneProps) {
           </div>
           <VerdictSlot frame={judged} namesFrame={isBoth} mismatched={mismatched} />
           {!isBoth && !isBadgeBelow && frame.badge}
-          <PaneTools {...props} frame={frame} side={current === 0 ? first : second} onBar={showBar} />
+          <PaneTools {...props} frame={frame} isBoth={isBoth} side={current === 0 ? first : second} onBar={showBar} />
           {send && <SendButton {...send} verdict={request.verdict} />}
         </div>
         {send && <BrokerBar {...send}>{isBadgeBelow && frame.badge}</BrokerBar>}

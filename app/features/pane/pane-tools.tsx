@@ -20,7 +20,7 @@ import { PendingOverlay } from '../../ui/overlay.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { CopyMenu, labelWithSize, listCopyItems } from '../../viewer/copy/copy-menu.tsx'
-import { listParts } from '../../viewer/copy/list-parts.ts'
+import { findFirstPart, listParts } from '../../viewer/copy/list-parts.ts'
 import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import type { OpenBar } from '../../viewer/find/open-bar.ts'
 import { PRESENTED_FRAMES, writePresent } from '../../routing/router.ts'
@@ -36,6 +36,7 @@ const FrameRecords = lazyPart(
 
 interface PaneToolsProps extends FramePaneProps {
   readonly frame: JudgedFrame
+  readonly isBoth: boolean
   readonly side: RefObject<SideHandle | null>
   readonly onBar: (kind: OpenBar['kind']) => void
 }
@@ -102,16 +103,16 @@ export const createPresentItem = (frame: number): MenuItem => ({
   },
 })
 
-/** What can be copied, and the current frame among that. */
+/** What can be copied of the frames in view, and the part to begin with. */
 function useParts() {
-  const { frames, frame } = useContext(ToolsContext)!
+  const { frames, frame, isBoth } = useContext(ToolsContext)!
   const { document } = frame.shown
   // The menu stays mounted while it is closed.
   useDocument(frames[0]!.shown.document, (state) => state)
   useDocument(frames.at(-1)!.shown.document, (state) => state)
   useSelection(({ selected, range }) => range ?? selected)
-  const parts = listParts(frames.map(({ shown }) => shown))
-  return { parts, first: parts.find((one) => one.document === document)! }
+  const parts = listParts((isBoth ? frames : [frame]).map(({ shown }) => shown))
+  return { parts, first: findFirstPart(parts, 'copy', document)! }
 }
 
 const OpenCopyMenu = (labels: MenuLabels) => <CopyMenu {...labels} {...useParts()} />
@@ -185,7 +186,10 @@ function MoreMenu(labels: MenuLabels) {
         },
       isPhone && { label: 'Redo', disabled: !canRedo, onSelect: () => document.redo() && announce('Redone') },
       ...pageItems,
-      isPhone && { label: 'Copy', groups: listCopyItems(first) },
+      isPhone && {
+        label: first.kind === 'frame' ? 'Copy' : `Copy ${labelWithSize(first)}`,
+        groups: listCopyItems(first),
+      },
       isPhone && otherParts.length > 0 && { label: 'Copy a part', groups: [{ items: otherParts }] },
     ),
     groupOf(

@@ -57,17 +57,17 @@ export const StoryEmbedPanel = ({ href, title, what }: EmbeddedStory) => (
 )
 
 export function EmbedPanel({ subject, showSecrets }: { readonly subject: SharedFrame; readonly showSecrets: boolean }) {
-  const { layout, part, caption } = subject
+  const { layout, part, highlight, caption } = subject
   const plain = embedHref(subject, showSecrets)
   const schemas = linkSchemas([subject.state])
   const href = plain && withSchemas(plain, schemas)
   if (href === undefined)
     return <p>This frame is too large for a URL (1 MiB). A picture can show its beginning, or a part of it.</p>
   const { height } = framePicture(layout, { width: PICTURE_WIDTH_PX, ...(part && { range: part }) })
-  const isField = part !== undefined && part.row >= 0 && layout.isLeaf(part.row)
+  const isExplained = highlight !== undefined || (part !== undefined && part.row >= 0 && layout.isLeaf(part.row))
   const size = Math.min(
     MAX_HEIGHT_PX,
-    Math.ceil(height * ROW_HEIGHT_RATIO) + FOOTER_HEIGHT_PX + (isField ? EXPLANATION_HEIGHT_PX : 0),
+    Math.ceil(height * ROW_HEIGHT_RATIO) + FOOTER_HEIGHT_PX + (isExplained ? EXPLANATION_HEIGHT_PX : 0),
   )
   const siteHref = siteHrefOfEmbed(href)
   return (
@@ -92,6 +92,8 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: SharedF
             document={subject.document}
             path={part ? layout.path(part.row >= 0 ? part.row : layout.at(part.start)) : ''}
             bytes={part && part.row < 0 ? part : undefined}
+            isContent={part && part.row >= 0 && part.start > layout.start(part.row)}
+            highlight={highlight && layout.path(highlight.row)}
             isReadOnly
           />
           <EmbedFooter href={siteHref}>

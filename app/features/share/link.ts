@@ -59,7 +59,7 @@ export const MAX_LINKED_NODES = 100
 export const nameForFrame = (index: number, name: string): string => (index === 0 ? name : `${name}${index + 1}`)
 
 /** Percent-encodes a query value, but leaves brackets and colons readable. */
-const queryText = (text: string): string =>
+export const queryText = (text: string): string =>
   encodeURIComponent(text).replaceAll('%5B', '[').replaceAll('%5D', ']').replaceAll('%3A', ':')
 
 const formatNode = (side: Side, path: string): string => (side === 'request' ? path : `${side}~${path}`)

@@ -6,6 +6,7 @@ import {
   MIN_PICTURE_WIDTH,
   MAX_PICTURE_WIDTH,
   type PictureLook,
+  type Range,
 } from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -28,23 +29,28 @@ const SWITCHES = [
   ['transparent', 'Transparent'],
 ] as const
 
+/** The index of the field with the last byte of a value, or -1. An empty value has none, and its length stands for it. */
+const findField = (fields: readonly Range[], value: Range | undefined): number =>
+  value ? fields.findIndex(({ start, end }) => start < value.end && value.end <= end) : -1
+
 export function PicturePanel({ subject }: { readonly subject: SharedFrame }) {
   const { layout, part, state } = subject
   const [look, setLook] = useState<PictureLook>('fields')
   const [theme, setTheme] = useState(shownTheme)
   const [caption, setCaption] = useState(subject.caption)
   const showSecrets = useView((view) => view.secretsShown)
-  const [flags, setFlags] = useState({ slide: false, legend: false, brackets: false, transparent: false })
+  const [flags, setFlags] = useState({ slide: false, legend: false, brackets: true, transparent: false })
   const [width, setWidth] = useState('')
-  const [highlighted, setHighlighted] = useState(-1)
+  const fields = useMemo(() => frameParts(layout, part), [layout, part])
+  const selectedField = findField(fields, subject.highlight)
+  const [highlighted, setHighlighted] = useState(selectedField)
   // Caption and highlight belong to one frame. The other settings stay for the next slide.
   const [previous, setPrevious] = useState(subject)
   if (previous !== subject) {
     setPrevious(subject)
     setCaption(subject.caption)
-    setHighlighted(-1)
+    setHighlighted(selectedField)
   }
-  const fields = useMemo(() => frameParts(layout, part), [layout, part])
   const highlight = fields[highlighted]
   const chooseSize = (size: string): void => {
     const slide = size === 'slide'

@@ -4,6 +4,7 @@ import { documentHasSecrets, SECRET_CHOICES } from '../../document/secret-conten
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
+import { viewStore } from '../../ui/view-store.ts'
 import { PRESENTED_FRAMES, readPresent, writePresent } from '../../routing/router.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { CopyField } from './copy-field.tsx'
@@ -11,13 +12,15 @@ import { type EmbeddedStory, EmbedPanel, StoryEmbedPanel } from './embed-panel.t
 import { LinkPanel, type SharedLink } from './link-panel.tsx'
 import { PicturePanel } from './picture-panel.tsx'
 import { Presentation } from './presentation.tsx'
-import { findFirstShared, listSharedFrames } from './shared-frame.ts'
+import { chooseShared, listSharedFrames } from './shared-frame.ts'
 import './share-dialog.css'
 
 export interface ShareDialogProps {
   readonly shown: readonly ShownBytes[]
   /** The index of the frame in view. */
   readonly current?: number | undefined
+  /** False if only that frame is in view. Embed and Picture then offer no other. */
+  readonly isBoth?: boolean
   readonly link: (showSecrets: boolean) => SharedLink
   readonly onClose: () => void
   /** False on a page that presents itself. */
@@ -74,6 +77,7 @@ export function ShareDialog({ canPresent = true, ...props }: ShareDialogProps) {
 function ShareChoices({
   shown,
   current = 0,
+  isBoth = true,
   link,
   onClose,
   canPresent,
@@ -81,9 +85,13 @@ function ShareChoices({
   page,
   onPresent,
 }: ShareDialogProps & { readonly onPresent: (frame: number) => void }) {
-  const [subjects] = useState(() => listSharedFrames(shown))
-  const [mode, setMode] = useState<(typeof MODES)[number]['value']>('link')
-  const [wanted, setWanted] = useState(() => (story ? undefined : findFirstShared(subjects, shown[current])?.id))
+  const { pictured } = viewStore.getState()
+  const [frames] = useState(() => listSharedFrames(shown).filter(({ kind }) => kind === 'frame'))
+  const [{ subjects, first }] = useState(() =>
+    chooseShared(isBoth ? shown : shown.slice(current, current + 1), shown[current], pictured),
+  )
+  const [mode, setMode] = useState<(typeof MODES)[number]['value']>(pictured ? 'picture' : 'link')
+  const [wanted, setWanted] = useState(story ? undefined : first?.id)
   const [linked, setLinked] = useState<'frames' | 'page'>('frames')
   const linksToPage = page !== undefined && linked === 'page'
   const choices = [
@@ -127,19 +135,13 @@ function ShareChoices({
         {mode !== 'link' && choices.length > 1 && (
           <Segmented label="What to share" options={choices} value={chosen} onChange={setWanted} />
         )}
-        {(mode === 'link' || mode === 'embed') &&
-          subject &&
-          subjects.some(({ state }) => documentHasSecrets(state)) && (
-            <Segmented label="Secrets" options={SECRET_CHOICES} value={secrets} onChange={setSecrets} />
-          )}
+        {(mode === 'link' || mode === 'embed') && subject && frames.some(({ state }) => documentHasSecrets(state)) && (
+          <Segmented label="Secrets" options={SECRET_CHOICES} value={secrets} onChange={setSecrets} />
+        )}
       </div>
       {mode === 'link' && linksToPage && <PageLink what={page.what} />}
       {mode === 'link' && !linksToPage && (
-        <LinkPanel
-          link={link(showSecrets)}
-          showSecrets={showSecrets}
-          frames={subjects.filter(({ kind }) => kind === 'frame')}
-        />
+        <LinkPanel link={link(showSecrets)} showSecrets={showSecrets} frames={frames} />
       )}
       {story && chosen === 'story' && (mode === 'embed' ? <StoryEmbedPanel {...story} /> : story.picture)}
       {mode === 'embed' && subject && <EmbedPanel key={chosen} subject={subject} showSecrets={showSecrets} />}

@@ -3,12 +3,14 @@ import { captionFor, frameLine, frameParts, getApi, sameBytes, specTitle, utf8En
 import { frameOf } from '../../document/examples.ts'
 import { linkedRows } from '../../document/opened-rows.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
-import { isSelectedOnPurpose, selectionStore } from '../../document/selection.ts'
-import type { ShownBytes } from '../../document/shown-bytes.ts'
+import { selectionStore } from '../../document/selection.ts'
+import { layoutShown, type ShownBytes } from '../../document/shown-bytes.ts'
+import type { PicturedBytes } from '../../ui/view-store.ts'
 import { bytesHref, fileNameOf } from '../../viewer/copy/copy-forms.ts'
-import { listParts, type OfferedPart } from '../../viewer/copy/list-parts.ts'
+import { partOfBytes } from '../../viewer/copy/frame-part.ts'
+import { bytesOfPart, findFirstPart, hasSameBytes, listParts, type OfferedPart } from '../../viewer/copy/list-parts.ts'
 import { findBytesInUrl } from '../../routing/bytes-in-url.ts'
-import { encodeLink } from './link.ts'
+import { encodeLink, queryText } from './link.ts'
 import { MAX_LINK_BYTES } from '../../document/link-fragment.ts'
 import { isWholeFrame } from './open-exchange.ts'
 import { nestedParameters, specParameters } from './paste-link.ts'
@@ -22,22 +24,34 @@ export interface SharedFrame extends OfferedPart {
   readonly caption: string
 }
 
-export const listSharedFrames = (shown: readonly ShownBytes[]): SharedFrame[] =>
-  listParts(shown.map(({ document, title }) => ({ document, title }))).map((offered) => {
-    const { kind, state, layout, part } = offered
-    // A link can name decompressed content only by its bytes.
-    const content = kind === 'decompressed' && { part: { start: 0, end: layout.bytes.length, row: -1, name: '' } }
-    return { ...offered, ...content, caption: captionFor(state.spec, layout, part) }
-  })
+function withCaption(offered: OfferedPart): SharedFrame {
+  const { kind, state, layout, part } = offered
+  // A link can name decompressed content only by its bytes.
+  const content = kind === 'decompressed' && { part: partOfBytes(bytesOfPart(offered)) }
+  return { ...offered, ...content, caption: captionFor(state.spec, layout, part) }
+}
 
-/** What Share begins with: a part that was selected on purpose, or else the frame that is in use. */
-export function findFirstShared(
-  frames: readonly SharedFrame[],
+/** A link cannot name the rows of a frame as it was meant, so these are the parts of the frames as they are. */
+export const listSharedFrames = (shown: readonly ShownBytes[]): SharedFrame[] =>
+  listParts(shown.map(({ document, title }) => ({ document, title }))).map(withCaption)
+
+/** What Share offers, and what it begins with. Bytes that Copy asks a picture of are added, if no part has them. */
+export function chooseShared(
+  shown: readonly ShownBytes[],
   current: ShownBytes | undefined,
-): SharedFrame | undefined {
-  const inUse = selectionStore.getState().selected?.document ?? current?.document.id
-  const chosen = isSelectedOnPurpose() ? frames.find(({ isSelected }) => isSelected) : undefined
-  return chosen ?? frames.find(({ document }) => document.id === inUse) ?? frames[0]
+  pictured: PicturedBytes | null,
+): { readonly subjects: readonly SharedFrame[]; readonly first: SharedFrame | undefined } {
+  const subjects = listSharedFrames(shown)
+  const frame = subjects.find(({ document }) => document.id === pictured?.document)
+  if (!pictured || !frame) {
+    const withSelection = shown.find(({ document }) => document.id === selectionStore.getState().selected?.document)
+    return { subjects, first: findFirstPart(subjects, 'share', (withSelection ?? current)?.document) }
+  }
+  const bytes = { layout: layoutShown(frame.state, pictured.row), part: partOfBytes(pictured) }
+  const listed = subjects.find((one) => one.document === frame.document && hasSameBytes(one, bytes))
+  if (listed) return { subjects, first: listed }
+  const added = withCaption({ ...frame, ...bytes, id: 'pictured', kind: 'selection', label: 'Chosen bytes' })
+  return { subjects: [...subjects, added], first: added }
 }
 
 /**
@@ -45,7 +59,7 @@ export function findFirstShared(
  * one. Selected bytes are named by a field that has some of them, and by their offsets.
  */
 export function embedHref(
-  { state, layout, part }: Pick<SharedFrame, 'state' | 'layout' | 'part'>,
+  { state, layout, part, highlight }: Pick<SharedFrame, 'state' | 'layout' | 'part' | 'highlight'>,
   showSecrets: boolean,
 ): string | undefined {
   const { formats } = state
@@ -53,12 +67,16 @@ export function embedHref(
   const isField = part !== undefined && part.row >= 0
   const at = part && (isField ? layout.path(part.row) : frameParts(layout, part)[0]?.path)
   const opened = linkedRows(state.opened, at)
-  const range = part && !isField ? `&bytes=${String(part.start)}-${String(part.end)}` : ''
+  const excerpt = [
+    part && !isField ? `&bytes=${String(part.start)}-${String(part.end)}` : '',
+    isField && part.start > layout.start(part.row) ? '&content' : '',
+    highlight ? `&highlight=${queryText(layout.path(highlight.row))}` : '',
+  ].join('')
   if (!isWholeFrame(state)) {
     if (bytes.length > MAX_LINK_BYTES) return undefined
     const query = new URLSearchParams({ ...(at !== undefined && { at }) })
     for (const [name, value] of [...specParameters(state), ...nestedParameters(state, at)]) query.append(name, value)
-    return bytesHref(bytes).replace('?paste', `?embed&${query.toString()}${range}`)
+    return bytesHref(bytes).replace('?paste', `?embed&${query.toString()}${excerpt}`)
   }
   const { side, version, apiKey } = state.spec
   const api = getApi(apiKey)!
@@ -78,7 +96,7 @@ export function embedHref(
     open: opened.map(({ path }) => ({ side, path })),
     formats: [...formats].map(([path, format]) => ({ side, path, format })),
   })
-  return omitted === undefined ? absoluteUrl(apiHref(api.name, `${search}${range}&embed`)) + hash : undefined
+  return omitted === undefined ? absoluteUrl(apiHref(api.name, `${search}${excerpt}&embed`)) + hash : undefined
 }
 
 /** A copy of the response with the request's correlation id; undefined if it has that already. */
@@ -91,8 +109,9 @@ function withIdOf(request: Uint8Array, response: Uint8Array): Uint8Array | undef
 /** The page of the site that shows the same as an embed. */
 export function siteHrefOfEmbed(href: string): string {
   const url = new URL(href)
-  url.searchParams.delete('embed')
-  url.searchParams.delete('bytes')
+  const highlight = url.searchParams.get('highlight')
+  if (highlight !== null) url.searchParams.set('at', highlight)
+  for (const name of ['embed', 'bytes', 'content', 'highlight']) url.searchParams.delete(name)
   if (findBytesInUrl(url.hash)) url.search = `?paste${url.search.replace('?', '&')}`
   return url.href
 }

@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { SIDES } from '../../../codec/index.ts'
 import { FILLING_LABELS } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
+import { useIsBoth } from '../../features/pane/pane-view.ts'
 import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { withRowLabels } from '../../text/row-labels.ts'
 import { currentLink } from './current-link.ts'
@@ -18,7 +19,8 @@ export function SharePage({ onClose }: { readonly onClose: () => void }) {
     what: describeLink(exchange),
   })
   const current = SIDES.indexOf(exchange.store.getState().shownSide)
-  return <ShareDialog shown={shown} current={current} link={link} onClose={onClose} />
+  const isBoth = useIsBoth(exchange.view, SIDES.length)
+  return <ShareDialog shown={shown} current={current} isBoth={isBoth} link={link} onClose={onClose} />
 }
 
 /** A sentence that says what the link shows. */

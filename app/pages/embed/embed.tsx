@@ -1,9 +1,16 @@
 /** The `?embed` page: one frame or one field inside another site's page, with a link back. */
 import { type ComponentType, type ReactNode, useLayoutEffect } from 'react'
-import { captionFor, getApi, type Layout, type Range, sameBytes, visibleText } from '../../../codec/index.ts'
+import { captionFor, getApi, type Layout, sameBytes, visibleText } from '../../../codec/index.ts'
 import { embedHref, siteHrefOfEmbed } from '../../features/share/shared-frame.ts'
 import { LoadFailure, tryToLoad } from '../../ui/load-code.ts'
-import { EmbedFigure, EmbedFooter, EmbedReset } from '../../viewer/fields/embed-figure.tsx'
+import {
+  type EmbedExcerpt,
+  EmbedFigure,
+  EmbedFooter,
+  EmbedReset,
+  findEmbeddedPart,
+} from '../../viewer/fields/embed-figure.tsx'
+import { contains, partOfRow } from '../../viewer/copy/frame-part.ts'
 import { type ByteDocument, createByteDocument } from '../../document/byte-document.ts'
 import { frameOf } from '../../document/examples.ts'
 import { linkSchemas, withSchemas } from '../../document/schema-link.ts'
@@ -13,12 +20,8 @@ import { findBytesInUrl } from '../../routing/bytes-in-url.ts'
 import { decodeLink } from '../../features/share/link.ts'
 import { pageTitle } from '../../text/page-title.ts'
 
-interface EmbeddedFrame {
+interface EmbeddedFrame extends EmbedExcerpt {
   readonly document: ByteDocument
-  /** The path of what is shown; empty for the whole frame. */
-  readonly path: string
-  /** Limits the embed to this byte range, which need not be that of a row. */
-  readonly bytes?: Range
 }
 
 type UrlParts = Pick<Location, 'pathname' | 'search' | 'hash'>
@@ -36,9 +39,24 @@ async function loadEmbeddedFrame(url: UrlParts): Promise<EmbeddedFrame> {
   const at = query.get('at') ?? ''
   for (const one of [layout, ...opened.flatMap((inside) => inside.layout ?? [])]) {
     const row = at === '' ? 0 : one.row(at)
-    if (row >= 0) return { document, path: one.path(row), ...bytesIn(query, one) }
+    if (row < 0) continue
+    const excerpt = { path: one.path(row), isContent: query.has('content'), ...bytesIn(query, one) }
+    return { document, ...excerpt, highlight: highlightIn(query, one, excerpt) }
   }
-  throw new Error(`This frame has no ${visibleText(at.replace(/^body\./, ''))}.`)
+  throw new Error(`This frame has no ${nameOfPath(at)}.`)
+}
+
+const nameOfPath = (path: string): string => visibleText(path.replace(/^body\./, ''))
+
+/** The path of the field that `highlight` names. It must be in the excerpt. */
+function highlightIn(query: URLSearchParams, layout: Layout, excerpt: EmbedExcerpt): string | undefined {
+  const requested = query.get('highlight')
+  if (requested === null) return undefined
+  const row = layout.row(requested)
+  const part = findEmbeddedPart(layout, excerpt)
+  const isShown = row >= 0 && (!part || contains(part, partOfRow(layout, row)))
+  if (!isShown) throw new Error(`This ${part ? 'part' : 'frame'} has no ${nameOfPath(requested)} to highlight.`)
+  return layout.path(row)
 }
 
 /** The bytes that `bytes=12-19` names: from an offset up to another. */
@@ -79,12 +97,18 @@ export async function loadEmbed(): Promise<ComponentType<EmbedProps>> {
   }
 }
 
-function Embed({ document, path, bytes, onInteractive }: EmbeddedFrame & EmbedProps) {
+/** `scrollIntoView` would also scroll the page around the iframe. */
+function revealHighlight(): void {
+  const box = document.querySelector('.field.is-active')?.getBoundingClientRect()
+  // The explanation and the footer can cover the lower half.
+  if (box && box.bottom > innerHeight / 2) scrollTo(0, box.bottom - innerHeight / 2)
+}
+
+function Embed({ document, onInteractive, ...excerpt }: EmbeddedFrame & EmbedProps) {
   const state = useDocument(document, (whole) => whole)
-  const layout = layoutWith(state, path)
-  const row = layout.row(path)
-  const field = row > 0 ? { row, start: layout.start(row), end: layout.end(row), name: layout.name(row) } : undefined
-  const part = bytes ? { ...bytes, row: -1, name: '' } : field
+  const layout = layoutWith(state, excerpt.path)
+  const part = findEmbeddedPart(layout, excerpt)
+  useLayoutEffect(revealHighlight, [])
   const isEdited = !sameBytes(state.bytes, document.original.bytes)
   const editedHref = isEdited ? embedHref({ state, layout, ...(part && { part }) }, false) : undefined
   return (
@@ -94,7 +118,7 @@ function Embed({ document, path, bytes, onInteractive }: EmbeddedFrame & EmbedPr
       href={editedHref && withSchemas(editedHref, linkSchemas([state]))}
       onInteractive={onInteractive}
     >
-      <EmbedFigure document={document} path={path} bytes={bytes} />
+      <EmbedFigure document={document} {...excerpt} />
     </Frame>
   )
 }

@@ -2,6 +2,7 @@
 import { ShareUrl } from '../../features/share/share-dialog.tsx'
 import { ShareFrames } from '../../features/share/share-frames.tsx'
 import { closeShare, useShare } from '../../features/share/use-share.ts'
+import { useView } from '../../ui/view-store.ts'
 import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 
 const EXERCISE = {
@@ -17,8 +18,9 @@ interface ShareAttemptProps {
 
 export function ShareAttempt({ frames, hasAnswer }: ShareAttemptProps) {
   const isSharing = useShare()
+  const isPicture = useView(({ pictured }) => pictured !== null)
   if (!isSharing) return null
-  if (!hasAnswer) return <ShareUrl what="It opens this exercise." onClose={closeShare} />
+  if (!hasAnswer && !isPicture) return <ShareUrl what="It opens this exercise." onClose={closeShare} />
   return (
     <ShareFrames shown={frames.map(({ shown }) => shown)} page={EXERCISE} canPresent={false} onClose={closeShare} />
   )

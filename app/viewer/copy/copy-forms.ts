@@ -12,30 +12,10 @@ import {
   type ByteForm,
   type FrameSpec,
   type Layout,
-  type Range,
 } from '../../../codec/index.ts'
-import type { SelectedBytes, Selection } from '../../document/selection.ts'
+import type { SelectedPart } from './frame-part.ts'
 
 export type CopyForm = ByteForm | 'fields' | 'text' | 'json' | 'markdown'
-
-/** The selected part of a frame: its byte range, and the row with exactly these bytes, or -1 if there is none. */
-export interface SelectedPart extends Range {
-  readonly row: number
-  readonly name: string
-}
-
-/** The selected bytes or row of a layout; undefined if nothing is selected, or the whole frame. */
-export function partOfFrame(
-  layout: Layout,
-  document: string,
-  selected: Selection | null,
-  range: SelectedBytes | null,
-): SelectedPart | undefined {
-  if (range?.document === document) return { start: range.start, end: range.end, row: -1, name: '' }
-  const row = selected?.document === document ? layout.row(selected.path) : -1
-  if (row <= 0 || layout.start(row) === layout.end(row)) return undefined
-  return { start: layout.start(row), end: layout.end(row), row, name: layout.name(row) }
-}
 
 /** Formats a part of a frame for the clipboard; `constant` names it in code. Throws an error for the user if the part has no such form. */
 export function copyOf(form: CopyForm, layout: Layout, part: SelectedPart, spec: FrameSpec, constant: string): string {

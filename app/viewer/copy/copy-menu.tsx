@@ -10,13 +10,15 @@ import { say, warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { rememberCopy } from './copied-part.ts'
 import { copyOf, fileNameOf, type CopyForm } from './copy-forms.ts'
-import type { OfferedPart } from './list-parts.ts'
+import { bytesOfPart, type OfferedPart } from './list-parts.ts'
 
 /** The languages that the menu offers: those of common clients. The CLI has more. */
 const LANGUAGES = LITERAL_LANGUAGES.filter((language) => !['node', 'erlang', 'elixir'].includes(language))
 
-export const labelWithSize = ({ label, layout, part }: OfferedPart): string =>
-  `${label}, ${formatCount(part ? part.end - part.start : layout.bytes.length, 'byte')}`
+export function labelWithSize(offered: OfferedPart): string {
+  const { start, end } = bytesOfPart(offered)
+  return `${offered.label}, ${formatCount(end - start, 'byte')}`
+}
 
 interface CopyMenuProps extends MenuLabels {
   readonly parts: readonly OfferedPart[]
@@ -29,7 +31,7 @@ export function CopyMenu({ parts, first, ...labels }: CopyMenuProps) {
   const options = parts.map((one) => ({
     value: one.id,
     label: labelWithSize(one),
-    isName: one.kind === 'selection' && one.part?.name !== '',
+    isName: one.kind !== 'body' && Boolean(one.part?.name),
   }))
   const onReset = (): void => onChange(undefined)
   const subject = options.length > 1 ? { title: 'What to copy', value, options, onChange, onReset } : undefined
@@ -40,7 +42,8 @@ export function CopyMenu({ parts, first, ...labels }: CopyMenuProps) {
 
 /** The items that copy a part. */
 export function listCopyItems(offered: OfferedPart): MenuGroup[] {
-  const { document, layout, part = { start: 0, end: layout.bytes.length, row: 0, name: '' } } = offered
+  const { document, layout } = offered
+  const part = bytesOfPart(offered)
   const { spec } = offered.state
 
   /** Masked bytes must not leave the page. Returns true, and shows a message, if the bytes have a masked secret. */
@@ -56,7 +59,7 @@ export function listCopyItems(offered: OfferedPart): MenuGroup[] {
     try {
       const text = copyOf(form, layout, part, spec, nameConstant(offered))
       rememberCopy(text, layout.bytes.subarray(part.start, part.end), layout)
-      await copyAndSay(label, text)
+      await copyAndSay(nameInSentence(offered), text, label)
     } catch (error) {
       warn(error instanceof Error ? error.message : `${label} is not copied.`)
     }
@@ -69,6 +72,10 @@ export function listCopyItems(offered: OfferedPart): MenuGroup[] {
     if (!refuses('saved', partHasSecret()))
       save(layout.bytes.subarray(part.start, part.end), fileNameOf(spec, part.name))
   }
+  const showPicture = (): void => {
+    const row = layout.origin?.layout.path(layout.origin.row)
+    viewStore.getState().openPicture({ document: document.id, row, start: part.start, end: part.end })
+  }
   const languages = LANGUAGES.map((language) => item(language, literalLabel(language)))
   return [
     { items: [item('hex', 'Hex'), item('fields', 'Hex with fields'), item('base64', 'Base64')] },
@@ -77,16 +84,23 @@ export function listCopyItems(offered: OfferedPart): MenuGroup[] {
       items: [
         { label: 'Source code', groups: [{ items: languages }] },
         item('printf', 'printf | nc'),
+        { label: 'Picture…', movesFocus: true, onSelect: showPicture },
         { label: 'Download', hint: formatCount(part.end - part.start, 'byte'), onSelect: download },
       ],
     },
   ]
 }
 
-/** Decode recognises a frame or a body by this name. */
-function nameConstant({ kind, part, state: { spec } }: OfferedPart): string {
-  if (kind === 'selection' && part?.name) return part.name
-  if (kind === 'selection' || kind === 'decompressed') return kind
+function nameInSentence({ kind, label, part }: OfferedPart): string {
+  if (kind === 'decompressed') return 'The decompressed content'
+  return kind === 'selection' && !part?.name ? 'The selection' : label
+}
+
+/** Decode recognises a frame, a body, a record or a nested structure by this name. */
+function nameConstant({ kind, layout, part, state: { spec } }: OfferedPart): string {
+  if (kind === 'record' || kind === 'decompressed') return kind
+  if (kind === 'nested') return layout.shape(part!.row).carries!
+  if (kind !== 'frame' && kind !== 'body') return part?.name || kind
   if (!isFramed(spec) || spec.apiKey === undefined) return specTitle(spec)
   const version = spec.version === undefined ? '' : `v${spec.version}`
   const isBody = kind === 'body' || spec.format === 'body'

@@ -5,12 +5,14 @@ import {
   hasRightCrc,
   isMissingRow,
   labelValue,
+  NULL_LENGTH,
   explainValue,
   structureName,
   type Layout,
   type Range,
   type Region,
 } from '../../../codec/index.ts'
+import { contains, partOfContent } from '../copy/frame-part.ts'
 import { editorOf, type RowEditor } from '../editors/edit-kind.ts'
 import { listPath } from '../tree/growth.ts'
 import { elementsWithSiblings, namingRows, rangeOf, type Line } from './field-lines.ts'
@@ -72,6 +74,7 @@ function describeValue(line: Line, row: number, path: string, showsSecrets: bool
   if (isMissingRow(layout, row)) return ['missing', '']
   if (secret === true && !showsSecrets) return [text, '']
   if (line.isFigure && role === 'opaque') return [text, '']
+  if (role === 'nullContent') return [text, NULL_LENGTH]
   if (role === 'tagCount' && text === '0') return ['none', '']
   if (path === 'header.apiKey') return [[text, getApi(Number(text))?.name].filter(Boolean).join(', '), '']
   if (line.isFigure && path.endsWith('.offsetDelta')) return [text, explainValue(layout, row)?.name ?? '']
@@ -149,10 +152,9 @@ export const bracketsAround = (layout: Layout, row: number): number[] =>
 
 /** The brackets that open before a cell, and those that close after it. */
 export function bracketsOf(
-  { layout, row, end, isSummary }: Cell,
+  { layout, row, start, end, isSummary }: Cell,
   line?: Line,
 ): { opens: Bracket[]; closes: Bracket[] } {
-  const around = bracketsAround(layout, row)
   const describe = (outer: number): Bracket => ({
     row: outer,
     name: nameOf(layout, outer) + (line?.isFigure && layout.origin ? ', decompressed' : ''),
@@ -171,7 +173,11 @@ export function bracketsOf(
       closes: notAround(shown.find((one) => one > row)).reverse(),
     }
   }
-  const isFirst = (outer: number): boolean => row - outer === layout.depth(row) - layout.depth(outer)
+  const range = line?.range
+  const around = bracketsAround(layout, row).filter((outer) => !range || contains(range, partOfContent(layout, outer)))
+  // The first cell can follow the length of a nested structure, which is not shown.
+  const isFirst = (outer: number): boolean =>
+    row - outer === layout.depth(row) - layout.depth(outer) || (start === range?.start && layout.start(outer) < start)
   const isLast = (outer: number): boolean =>
     isSummary ? layout.end(outer) <= end : layout.subtreeEnd(outer) === layout.subtreeEnd(row)
   return { opens: around.filter(isFirst).map(describe), closes: around.filter(isLast).map(describe).reverse() }

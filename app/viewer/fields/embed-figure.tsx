@@ -1,17 +1,18 @@
 /** What an embed shows. The share dialog previews it with the same parts, because the CLI's server forbids iframes. */
 import { useMemo, useState, type ReactNode } from 'react'
 import { withRowLabels } from '../../text/row-labels.ts'
-import { bySeverity, formatProblem, frameParts, isBroken, type Range } from '../../../codec/index.ts'
+import { bySeverity, formatProblem, frameParts, isBroken, type Layout, type Range } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { layoutWith, useDocument } from '../../document/shown-bytes.ts'
-import { FramesLegend } from '../legend.tsx'
+import { partOfBytes, partOfContent, partOfRow, type SelectedPart } from '../copy/frame-part.ts'
+import { FramesLegend, PartLegend } from '../legend.tsx'
 import { excerptLines, locateCell } from './field-lines.ts'
 import { FieldsView } from './fields-view.tsx'
 import { FieldDetails } from './figure.tsx'
 import './embed-figure.css'
 
-interface EmbedFigureProps {
-  readonly document: ByteDocument
+/** What an embed shows of its frame. */
+export interface EmbedExcerpt {
   /** The path of what is shown; empty for the whole frame. A single field is explained from the start. */
   readonly path: string
   /**
@@ -19,19 +20,38 @@ interface EmbedFigureProps {
    * bytes.
    */
   readonly bytes?: Range | undefined
+  /** Leaves out the length before the nested structure or the records at `path`. */
+  readonly isContent?: boolean | undefined
+  /** The path of the field that is selected and explained from the start. */
+  readonly highlight?: string | undefined
+}
+
+/** The part of `layout` that an excerpt names; undefined for all of it. */
+export function findEmbeddedPart(layout: Layout, { path, bytes, isContent }: EmbedExcerpt): SelectedPart | undefined {
+  if (bytes) return partOfBytes(bytes)
+  const row = layout.row(path)
+  if (row <= 0) return undefined
+  return isContent ? partOfContent(layout, row) : partOfRow(layout, row)
+}
+
+interface EmbedFigureProps extends EmbedExcerpt {
+  readonly document: ByteDocument
   readonly isReadOnly?: boolean
 }
 
-export function EmbedFigure({ document, path, bytes, isReadOnly = false }: EmbedFigureProps) {
+export function EmbedFigure({ document, isReadOnly = false, ...excerpt }: EmbedFigureProps) {
+  const { path, bytes, highlight } = excerpt
   const layout = useDocument(document, (state) => layoutWith(state, path))
-  const row = Math.max(0, layout.row(path))
-  const [selected, onSelect] = useState(!bytes && row > 0 && layout.isLeaf(row) ? path : undefined)
-  const { start, end } = bytes ?? { start: layout.start(row), end: layout.end(row) }
-  const lines = useMemo(() => {
-    // An empty key or value has no bytes, so its length is shown with it.
-    const from = start === end && row > 0 ? layout.start(row - 1) : start
-    return excerptLines(layout, frameParts(layout, { start: from, end }), selected)
-  }, [layout, row, start, end, selected])
+  const part = findEmbeddedPart(layout, excerpt)
+  const { row = 0, start = 0, end = layout.end(0) } = part ?? {}
+  const [selected, onSelect] = useState(highlight ?? (row > 0 && layout.isLeaf(row) ? path : undefined))
+  // An empty key or value has no bytes, so its length is shown with it.
+  const from = start === end && row > 0 ? layout.start(row - 1) : start
+  const range = useMemo(() => ({ start: from, end }), [from, end])
+  const lines = useMemo(
+    () => excerptLines(layout, frameParts(layout, range), selected).map((line) => ({ ...line, range })),
+    [layout, range, selected],
+  )
   // Only problems outside the range need a note: the Fields view shows those inside it.
   const [problem] = layout.problems
     .filter((one) => isBroken(one.severity) && (one.start < start || (one.start >= end && end < layout.bytes.length)))
@@ -49,7 +69,7 @@ export function EmbedFigure({ document, path, bytes, isReadOnly = false }: Embed
       {selected !== undefined && locateCell(lines, selected) && (
         <FieldDetails layout={layout} row={layout.row(selected)} />
       )}
-      <FramesLegend frames={[{ document }]} />
+      {part ? <PartLegend layout={layout} range={range} /> : <FramesLegend frames={[{ document }]} />}
       {problem && <p className="embed-problem error-note">{withRowLabels(formatProblem(problem))}</p>}
     </>
   )

@@ -226,7 +226,7 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
     ...opens.map(({ name }) => name),
     cell.name,
     end > start && `hex ${`${lengthHex} ${contentHex}`.trim()}`,
-    value && `value ${value} ${note}`.trim(),
+    value && `value ${value}${role === 'nullContent' ? ',' : ''} ${note}`.trim(),
     (isChanged || (line.isFigure && states.marked)) && 'changed',
     isEditable && 'editable',
   ]

@@ -12,6 +12,8 @@ export interface Line {
   readonly rows: readonly number[]
   /** In an excerpt: the shown parts, by row. */
   readonly parts?: ReadonlyMap<number, FramePart> | undefined
+  /** In an embed: the bytes that all its lines show. Only the structures within them have brackets. */
+  readonly range?: Range
   /** In an excerpt of scattered fields: the rows to outline. */
   readonly marked?: ReadonlySet<number> | undefined
   /** A figure of the course shows one idea: it cannot grow, and names no problems. */

@@ -1,5 +1,5 @@
 /** Summarises a frame by its regions: as stretches, few enough to draw however large the frame is, and as sums. */
-import { REGIONS, type Layout, type Region } from '../../../codec/index.ts'
+import { REGIONS, type Layout, type Range, type Region } from '../../../codec/index.ts'
 
 /** Bytes of one region; null where nothing was decoded. */
 export interface RegionSegment {
@@ -42,10 +42,19 @@ export interface Share {
 }
 
 /** The bytes of each region that the layouts have. They add up to their sizes. */
-export function countShares(...layouts: readonly Layout[]): Share[] {
+export const countShares = (...layouts: readonly Layout[]): Share[] => sumSegments(layouts.flatMap(listSegments))
+
+/** The bytes of each region in a range of a layout. */
+export const countSharesIn = (layout: Layout, { start, end }: Range): Share[] =>
+  sumSegments(
+    listSegments(layout)
+      .filter((one) => one.end > start && one.start < end)
+      .map((one) => ({ ...one, start: Math.max(one.start, start), end: Math.min(one.end, end) })),
+  )
+
+function sumSegments(segments: readonly RegionSegment[]): Share[] {
   const sizes = new Map<Region | null, number>()
-  for (const layout of layouts)
-    for (const { start, end, region } of listSegments(layout)) sizes.set(region, (sizes.get(region) ?? 0) + end - start)
+  for (const { start, end, region } of segments) sizes.set(region, (sizes.get(region) ?? 0) + end - start)
   return [...REGIONS, null].map((region) => ({ region, size: sizes.get(region) ?? 0 })).filter(({ size }) => size > 0)
 }
 

@@ -4,6 +4,7 @@ import type { Layout } from '../../layout/layout.ts'
 import { hexPairs, secretsIn } from '../../layout/secrets.ts'
 import type { Region } from '../../layout/shape.ts'
 import { plural } from '../../bytes/quantities.ts'
+import { NULL_LENGTH } from '../row/labels.ts'
 import { frameParts, type FramePart } from './frame-parts.ts'
 
 /** Fields of a picture; the rest is one part. */
@@ -28,7 +29,14 @@ export function shownParts(
   const pairs = (start: number, end: number): string[] => hexPairs(layout.bytes, showSecrets ? [] : secrets, start, end)
   // `frameParts` is published with a short name for the tag count. Pictures use the tree's.
   const nameOf = ({ row, name }: FramePart): string => (layout.shape(row).role === 'tagCount' ? layout.name(row) : name)
-  const parts = frameParts(layout, range, showSecrets).map((part) => ({ ...part, name: nameOf(part), pairs }))
+  const valueOf = ({ row, value }: FramePart): string =>
+    layout.shape(row).role === 'nullContent' ? `${value}, ${NULL_LENGTH}` : value
+  const parts = frameParts(layout, range, showSecrets).map((part) => ({
+    ...part,
+    name: nameOf(part),
+    value: valueOf(part),
+    pairs,
+  }))
   const next = parts[MAX_PARTS]
   if (!next) return parts
   const [count, end] = [parts.length - MAX_PARTS, parts.at(-1)!.end]

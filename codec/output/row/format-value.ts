@@ -26,7 +26,7 @@ export function formatValue(layout: Layout, row: number, showSecrets = false): S
   const shape = layout.shape(row)
   if (shape.secret === true && !showSecrets && layout.end(row) > layout.start(row)) return { text: MASK, look: 'plain' }
   if (shape.role === 'undecoded' || shape.role === 'opaque' || isOpened(layout, row))
-    return { text: plural(layout.end(row) - layout.start(row), 'byte'), look: 'count' }
+    return { text: plural(layout.content(row)?.length ?? layout.end(row) - layout.start(row), 'byte'), look: 'count' }
   const summary = summarizeRow(layout, row)
   if (summary !== undefined) return { text: summary, look: shape.role === 'group' ? 'count' : 'plain' }
   const content = layout.content(row)

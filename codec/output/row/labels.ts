@@ -26,6 +26,9 @@ export function formatNotation(layout: Layout, row: number, showSecrets = false)
   return notation && meaning?.(layout.value(row) ?? null)
 }
 
+/** A null key or value has no length row of its own: its only bytes are this length. */
+export const NULL_LENGTH = 'length -1'
+
 /** The value of a row with its unit and encoding. */
 export function labelValue(layout: Layout, row: number, showSecrets = false): ValueLabel {
   const shown = formatValue(layout, row, showSecrets)
