@@ -43,9 +43,12 @@ export function loginRows(tape: Tape, isDecodedAsLogin: boolean): MayBeSecret | 
   if (startsValidRecords(bytes)) return undefined
   if (!broken && (isDecodedAsLogin || !isMisreadLogin(tape, login))) return undefined
   const clientId = isDecodedAsLogin ? login + CLIENT_ID_OFFSET : -1
-  return ({ region, code }, start) =>
-    CONTENT_CODES.has(code) ? start !== clientId : region !== 'header' && region !== 'frame' && code !== 'none'
+  return (shape, start) => (CONTENT_CODES.has(shape.code) ? start !== clientId : isInBody(shape))
 }
+
+/** Whether a row has bytes, and lies behind the fields of the header. */
+export const isInBody = ({ region, code }: NodeShape): boolean =>
+  region !== 'header' && region !== 'frame' && code !== 'none'
 
 /** A header follows no size, a size, or a size that was written twice or as an int64. */
 const HEADER_OFFSETS = [0, 4, 8]
