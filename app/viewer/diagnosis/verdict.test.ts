@@ -13,6 +13,16 @@ test.each([
 })
 
 test.each([
+  ['00250001', 'ffffffff', 'Topics must not be null.'],
+  ['00250002', '00 00', 'Topics must not be null.'],
+  ['00090001', '0001 67 00000001 0001 74 ffffffff', 'PartitionIndexes must not be null.'],
+])('the title for a null array names it: %s', (api, start, title) => {
+  const rest = hexDecode(`${api} 00000001 0000 ${start}`.replaceAll(' ', ''))!
+  const layout = decodeFrame(Uint8Array.of(0, 0, 0, rest.length, ...rest), { side: 'request' })
+  expect(describeBriefly(layout, layout.problems[0]!)).toBe(title)
+})
+
+test.each([
   [{ format: 'reading:batches-within' }, 'Decoding it as record batches among other bytes is a guess.'],
   [
     { format: 'size+header+body', side: 'request', apiKey: 3, version: 1 },

@@ -358,9 +358,9 @@ const TITLES: Partial<Record<ProblemCode, string>> = {
 
 export function describeBriefly(layout: Layout, { code, path, severity, stream }: Problem): string {
   if (stream) return `The records are not in Kafka's ${stream.codec} format.`
-  const row = path === '' ? -1 : layout.row(path)
-  // An invalid length has no row, so name the field that it belongs to instead of just "length".
+  // A length is named by the field that it belongs to.
   const field = code === 'record-length' ? path : path.replace(/\.length$/, '')
+  const row = field === '' ? -1 : layout.row(field)
   const name = (row > 0 ? layout.name(row) : withRowLabels(field).replace(/^.*\./, '')) || 'The input'
   return (TITLES[code] ?? (isBroken(severity) ? '$ does not decode.' : '$ is unusual.')).replace('$', () => name)
 }
