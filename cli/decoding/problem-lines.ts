@@ -28,6 +28,7 @@ import {
   statesDoubt,
 } from '../../codec/index.ts'
 import type { Ink, Paint } from '../process/colours.ts'
+import { correctedLines } from './corrected-request.ts'
 import type { DiagnosedFrame } from './decode-frames.ts'
 import { rewriteHex } from './fix-hex.ts'
 import { nameOf, otherFits, type OtherFit } from './other-fits.ts'
@@ -98,6 +99,7 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
     ...(isMistake && found.isTextGuessed ? [DEPENDS_ON_READING] : []),
     ...(malformed ? [formatReaction(malformed.reaction, isMisread(diagnosis))] : []),
     ...violations.map((violation) => line('warning', formatViolation(violation))),
+    ...(secrets.length === 0 ? correctedLines(frame) : []),
     ...mismatches.map((mismatch) => line(severityOfMismatch(mismatch), formatMismatch(mismatch))),
     ...withoutViolations(remarks, [...violations, ...mismatches]).map((remark) =>
       line(remark.severity, formatRemark(remark)),

@@ -1,6 +1,7 @@
 /** `decode` on requests that a real broker got, with what it did. */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { encodeFrame, hexEncode } from '../../../codec/index.ts'
 import { runWith } from '../../testing/fake-io.ts'
 
 interface Case {
@@ -54,4 +55,14 @@ it('says that brokers misread a request whose header lacks its tag buffer', asyn
   expect((await decode(hex)).problems).toContainEqual(
     expect.objectContaining({ message: expect.stringContaining(sentence) as string, reaction: { kind: 'tolerated' } }),
   )
+})
+
+it.each([1, 3, 200])('prints the request after the fix of a rule that %i topics break', async (length) => {
+  const request = (assignments: [] | null): string => {
+    const topics = Array.from({ length }, (_, i) => ({ name: `t${i}`, count: 3, assignments }))
+    const body = { topics, timeoutMs: 30_000 }
+    return hexEncode(encodeFrame({ side: 'request', apiKey: 37, version: 1, header: { correlationId: 1 }, body }))
+  }
+  expect((await runWith(['decode'], request([]))).out).toContain(`Set it to null.\nAfter the fix: ${request(null)}\n`)
+  expect((await runWith(['decode'], request(null))).out).not.toContain('After the fix')
 })
