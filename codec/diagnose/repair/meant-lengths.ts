@@ -1,6 +1,7 @@
 /** The value that an encoder meant when it wrote a wrong length or count. NaN means that the bytes rule the mistake out. */
 import { sameBytes } from '../../bytes/byte-arrays.ts'
 import { int32At } from '../../bytes/numbers.ts'
+import type { Range } from '../../bytes/range.ts'
 import { isUtf8 } from '../../bytes/utf8.ts'
 import { uvarintBytes } from '../../bytes/varint.ts'
 import { LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
@@ -22,7 +23,7 @@ export const textOffBy =
   (error: number): Intended =>
   (written, slot, bytes, start) => {
     const length = written < 0 ? NaN : written - error
-    const text = lengthOfText(bytes, start, length + 1)
+    const text = lengthOfText(bytes, start, Math.min(length + 1, MAX_TEXT_BYTES))
     return text === length || (length >= 0 && text > length && mayBeginWithText(slot.next)) ? length : NaN
   }
 
@@ -70,7 +71,7 @@ export function seemsCounted(count: number, slot: GrammarSlot, bytes: Uint8Array
 const MAX_TEXT_BYTES = 1024
 
 function lengthOfText(bytes: Uint8Array, start: number, max: number): number {
-  const end = Math.min(bytes.length, start + Math.min(max, MAX_TEXT_BYTES))
+  const end = Math.min(bytes.length, start + max)
   let at = start
   while (at < end && isText(bytes[at]!)) at++
   return at - start
@@ -79,25 +80,28 @@ function lengthOfText(bytes: Uint8Array, start: number, max: number): number {
 /** The UTF-8 bytes of so many characters. Java, JavaScript and C# count one of 4 bytes as two; Python counts it as one. */
 export const bytesOfCharacters: Intended = (count, _, bytes, start) => {
   if (count <= 0 || count > MAX_TEXT_BYTES) return count
-  const inUtf16 = endOfCharacters(bytes, start, count, 2)
+  const text = { start, end: start + lengthOfText(bytes, start, MAX_CHARACTER_BYTES * count) }
+  const inUtf16 = endOfCharacters(bytes, text, count, 2)
   if (inUtf16 === start + count) return count
-  const inCodePoints = isText(bytes[inUtf16] ?? 0) ? endOfCharacters(bytes, start, count, 1) : -1
+  const inCodePoints = isText(bytes[inUtf16] ?? 0) ? endOfCharacters(bytes, text, count, 1) : -1
   const end = inCodePoints >= 0 ? inCodePoints : inUtf16
-  return end >= 0 && end <= bytes.length && isUtf8(bytes, start, end) ? end - start : count
+  return end >= 0 && isUtf8(bytes, start, end) ? end - start : count
 }
 
-/** -1 if the text has fewer characters. One of 4 bytes counts as `astralUnits`. */
-function endOfCharacters(bytes: Uint8Array, start: number, count: number, astralUnits: number): number {
+const MAX_CHARACTER_BYTES = 4
+
+/** Where so many characters of a text end; -1 if it has fewer. One of 4 bytes counts as `astralUnits`. */
+export function endOfCharacters(bytes: Uint8Array, { start, end }: Range, count: number, astralUnits: number): number {
   let at = start
   for (let left = count; left > 0;) {
-    const first = bytes[at] ?? 0
-    if (!isText(first)) return -1
+    if (at >= end) return -1
+    const first = bytes[at]!
     // The leading ones of a first byte give the length of its sequence.
     const width = first < 0x80 ? 1 : Math.clz32(~first << 24)
     at += width
-    left -= width === 4 ? astralUnits : 1
+    left -= width === MAX_CHARACTER_BYTES ? astralUnits : 1
   }
-  return at
+  return at <= end ? at : -1
 }
 
 /**
