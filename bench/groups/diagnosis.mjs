@@ -11,6 +11,7 @@ const LOOP_LENGTHS = [1, 3, 30, 500]
 /** For each kind of loop and each length. */
 const LOOP_TRIALS = 200
 const VERSION_TRIALS = 500
+const SCHEMA_TRIALS = 1000
 const NESTED_TRIALS = 200
 const TIMED_TRIALS = 100
 const SEED = 20270101
@@ -22,6 +23,7 @@ const { exampleFrames, recordedFrames, generateTrials, isIdentified, isRestored,
 const { countOneTooHigh, generateSlips, judgeFirstFix, MAX_WRONG_FIXES, SLIPS } = await importTestData('slip-trials')
 const { generateLoopTrials, judgeLoopCause, LOOP_GOALS, MAX_LOOP_SURE_AND_WRONG } = await importTestData('loop-trials')
 const { generateVersionSlips, judgeVersionSlip, VERSION_SLIPS } = await importTestData('version-slips')
+const { generateSchemaTrials, judgeSchemaTrial, SCHEMA_SLIPS } = await importTestData('schema-trials')
 const { carriedValues, generateNestedTrials, judgeNestedCause, staleTagSize } = await importTestData('nested-trials')
 const { judgeCause, MAX_SURE_AND_WRONG, UNKNOWN_MISTAKES } = await importTestData('unknown-mistakes')
 
@@ -56,6 +58,7 @@ export function rows() {
     ...slips(sources['recorded frames']),
     highCounts(sources['recorded frames']),
     ...versionSlips(sources['recorded frames']),
+    ...schemaSlips(sources['recorded frames']),
     ...nestedSlips(),
     ...unknownMistakes(sources['recorded frames']),
     ...withoutContext(all),
@@ -133,6 +136,16 @@ function versionSlips(frames) {
       judgeVersionSlip(slip, trial, diagnose(trial.broken, trial.known)),
     )
     return causeRows(slip.name, results, slip.goal)
+  })
+}
+
+/** @param {readonly import('../../codec/testdata/diagnosis-trials.ts').SoundFrame[]} frames */
+function schemaSlips(frames) {
+  return SCHEMA_SLIPS.flatMap(({ name, kinds, goal }) => {
+    const results = Array.from(generateSchemaTrials(frames, kinds, SCHEMA_TRIALS, SEED), (trial) =>
+      judgeSchemaTrial(trial, diagnose(trial.broken, trial.known)),
+    )
+    return causeRows(name, results, goal)
   })
 }
 

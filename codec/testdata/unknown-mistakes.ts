@@ -2,7 +2,7 @@
  * Mistakes that the diagnosis does not know, to measure how often it is sure of a wrong cause. They must stay out of
  * `diagnose/repair/mistakes.ts`. For tests and benchmarks only.
  */
-import { concat, sameBytes, spliced, type Splice } from '../bytes/byte-arrays.ts'
+import { concat, sameBytes, spliced } from '../bytes/byte-arrays.ts'
 import { uvarintBytes } from '../bytes/varint.ts'
 import { getApi } from '../catalog/apis.ts'
 import { int16Bytes, int32Bytes } from '../diagnose/hypotheses/change-bytes.ts'
@@ -54,24 +54,6 @@ function exampleOf({ subject }: Layout, version: number): Layout {
 
 const inFirstElements = (path: string): string => path.replaceAll(/\[\d+\]/g, '[0]')
 
-/** Inserts a neighbour that the field has in a later version of the same encoding. */
-const addLaterField: Slip = (layout, row) => {
-  if (!isBodyField(layout, row)) return []
-  const names = fieldsBeside(layout, row).map((field) => layout.name(field))
-  const changes: Splice[] = []
-  for (let version = layout.subject.version! + 1; version <= getApi(layout.subject.apiKey!)!.versions.hi; version++) {
-    const later = exampleOf(layout, version)
-    const same = later.row(inFirstElements(layout.path(row)))
-    if (same < 0 || isFlexible(later) !== isFlexible(layout)) continue
-    for (const added of fieldsBeside(later, same).filter((field) => !names.includes(later.name(field)))) {
-      const at = added < same ? layout.start(row) : layout.end(row)
-      const isNeighbour = later.end(added) === later.start(same) || later.start(added) === later.end(same)
-      if (isNeighbour) changes.push({ start: at, end: at, bytes: bytesAt(later, added) })
-    }
-  }
-  return changes
-}
-
 export interface UnknownMistake {
   readonly name: string
   readonly slip: Slip
@@ -86,7 +68,6 @@ export const UNKNOWN_MISTAKES: readonly UnknownMistake[] = [
     slip: (layout, row) => (layout.name(row) === 'ThrottleTimeMs' ? [] : moveToOtherEnd(layout, row)),
   },
   { name: 'a field written twice', slip: rewrite((layout, row) => [bytesAt(layout, row), bytesAt(layout, row)]) },
-  { name: 'a field of a later version', slip: addLaterField, changesFields: true },
   { name: 'two neighbours omitted', slip: rewriteNeighbours(() => []), changesFields: true },
   {
     name: 'an integer as a varint',
@@ -141,7 +122,7 @@ function hasOtherFields(trial: Trial, version: number): boolean {
   return same >= 0 && other.shape(same).struct?.fields.length !== layout.shape(struct).struct?.fields.length
 }
 
-/** A cause is right if its fix restores the frame, or if it names a version that has the added or lacks the omitted fields. */
+/** A cause is right if its fix restores the frame, or if it names a version that lacks the omitted fields. */
 export function judgeCause(
   { changesFields }: UnknownMistake,
   trial: Trial,

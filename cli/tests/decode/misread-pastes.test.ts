@@ -29,6 +29,10 @@ interface Expected {
   readonly explains?: string[]
   readonly explainsNot?: string[]
   readonly noApi?: true
+  /** The last frame after the fix or the rewrite of its first reading. */
+  readonly corrected?: string
+  /** Whether a cause without a doubt is forbidden. */
+  readonly notSure?: true
 }
 
 interface Frame {
@@ -38,7 +42,13 @@ interface Frame {
   readonly nodes: { path: string; value: unknown }[]
   readonly problems: { severity: string; message: string }[]
   readonly rootCause: { start: number; message: string } | null
-  readonly readings: { why: string; fix: { start: number; end: number; hex: string } }[]
+  readonly readings: Reading[]
+}
+
+interface Reading {
+  readonly why: string
+  readonly fix: { start: number; end: number; hex: string } | null
+  readonly rewrite?: { hex: string }
 }
 
 interface Explained {
@@ -72,9 +82,18 @@ function expectFrame(frame: Frame, { values = {}, noError, causeAt, readOrFixed,
     expect(frame.nodes.find(({ path }) => path.endsWith(end))?.value).toBe(value)
   if (noError) expect(frame.problems.filter(({ severity }) => severity === 'error')).toEqual([])
   if (causeAt !== undefined) expect(frame.rootCause?.start).toBe(causeAt)
-  if (!readOrFixed) return
-  const { start, end, hex } = frame.readings[0]!.fix
-  expect(frame.hex.slice(0, 2 * start) + hex + frame.hex.slice(2 * end)).toBe(readOrFixed.hex)
+  if (readOrFixed) expect(afterFirstFix(frame)).toBe(readOrFixed.hex)
+}
+
+function afterFirstFix({ hex, readings }: Frame): string | undefined {
+  const fix = readings[0]?.fix
+  return fix ? hex.slice(0, 2 * fix.start) + fix.hex + hex.slice(2 * fix.end) : undefined
+}
+
+function expectRepair(frame: Frame, { corrected, notSure }: Expected): void {
+  const [first] = frame.readings
+  if (corrected !== undefined) expect([afterFirstFix(frame), first?.rewrite?.hex]).toContain(corrected)
+  if (notSure && first) expect(first.why).toMatch(/possible cause/i)
 }
 
 function expectDecoded(result: Outcome, expected: Expected): void {
@@ -86,6 +105,7 @@ function expectDecoded(result: Outcome, expected: Expected): void {
   if (expected.noApi) expect(frames.filter(({ side }) => side !== null)).toEqual([])
   if (expected.frames) expect(frames).toHaveLength(expected.frames.length)
   for (const [i, frame] of (expected.frames ?? []).entries()) expectFrame(frames[i]!, frame)
+  if (frames.length > 0) expectRepair(frames.at(-1)!, expected)
   const valuesAt = (end: string, among = frames): unknown[] =>
     among.flatMap(({ nodes }) => nodes.filter(({ path }) => path.endsWith(end)).map(({ value }) => value))
   for (const [end, value] of shows) expect(valuesAt(end)).toContain(value)
@@ -135,7 +155,7 @@ const parseLines = ({ out }: Outcome) =>
     .split('\n')
     .map((line) => JSON.parse(line) as { latencyMs?: number | null; value?: unknown })
 
-it.each([FOLDER, MIXED, `${TESTDATA}paste/bytes-in-prose/`].flatMap(filesOf))(
+it.each([FOLDER, MIXED, `${TESTDATA}paste/bytes-in-prose/`, `${TESTDATA}paste/schema-edits/`].flatMap(filesOf))(
   '$file',
   async ({ folder, file, args, ...expected }) => {
     const { records, latencies, values, hides } = expected

@@ -73,10 +73,14 @@ function preferStatedVersion(explanations: readonly Explanation[]): readonly Exp
   return score > 0 && isListed ? capScores(explanations, score - 1, (code) => code === 'other-version') : explanations
 }
 
+/** Extra bytes without a name fit wherever any mistake adds some, so they are listed only if nothing fits better. */
+const isLastResort = ({ code, facts }: Explanation): boolean => code === 'field-surplus' && facts.name === undefined
+
 function shorten(sorted: readonly Explanation[]): Explanation[] {
   const best = sorted[0]?.score ?? 0
   const counts = new Map<ExplanationCode, number>()
   return sorted
+    .filter((one) => !isLastResort(one) || isLastResort(sorted[0]!))
     .filter(({ score, also, asIs, doubt }, i) => {
       if (also || doubt === 'values') return score > best - MAX_SCORE_GAPS.weak
       return asIs || score > best - (i < 3 ? MAX_SCORE_GAPS.leading : MAX_SCORE_GAPS.later)

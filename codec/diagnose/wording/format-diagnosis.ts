@@ -112,11 +112,12 @@ function adviseOnCause(code: ExplanationCode, context: SentenceContext): Advice 
   return { ...advice, text: advice.text + repeats + describeNeighbours(context.facts) }
 }
 
-function describeNeighbours({ orMissing, orResized }: ExplanationDetails): string {
+function describeNeighbours({ orMissing, orResized, orExtra }: ExplanationDetails): string {
   const either = (names: string | number): string => String(names).replace(/, (?=\w+$)/, ' or ')
   const cases = [
     orMissing && `${either(orMissing)} is missing`,
     orResized && `${either(orResized)} has the wrong width`,
+    orExtra && `${either(orExtra)} of another version was written`,
   ].filter(Boolean)
   return cases.length === 0 ? '' : ` The bytes fit about as well if instead ${cases.join(', or if ')}.`
 }
