@@ -96,7 +96,10 @@ function readWords(source: SourceText, names: boolean): ReaderResult {
       at++
       continue
     }
-    at = endOfLines(source, start)
+    at = endOfWord(text, start)
+    // Most words are inside a sentence, and finding their line would take longer than all else.
+    const isInSentence = text[at] === ' ' && base64Value(text.charCodeAt(at + 1)) >= 0
+    if (!isInSentence) at = endOfLines(source, start)
     if (at - start < MIN_WORD_LENGTH || (names && text[start] !== 'A')) continue
     const isNamed = names || isValueMember(text, start, at)
     if (!isNamed && !looksEncoded(text, start, at, MIN_WORD_LENGTH)) continue
