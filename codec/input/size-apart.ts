@@ -1,7 +1,8 @@
 /** Joins a frame with its size where the text shows them apart: `The size is "00 00 00 2b", then 0x00, 0x27, ...`. */
 import { extentOf } from './claims.ts'
 import { DUMP_FORMS } from './dumps/hex-dump.ts'
-import { type Reading, Skips } from './form-reader.ts'
+import { MAX_SKIP_TEXT_LENGTH, type Reading, Skips } from './form-reader.ts'
+import type { InputSkip } from './parsed-input.ts'
 import type { SourceText } from './source-text.ts'
 import { areFrames, hasOwnSize, hasRequestHeader } from './whole-frames.ts'
 
@@ -11,6 +12,18 @@ const SIZE =
 
 /** Skipped parts in which a size is searched. */
 const MAX_SEARCHED_SKIPS = 20
+
+/** The numbers at the start of a skipped part, and at its end if the bytes follow. `index` counts from its start. */
+function findSizes({ text }: SourceText, skip: InputSkip, bytesStart: number): { shown: string; index: number }[] {
+  const tailStart = text.indexOf('\n', skip.end - MAX_SKIP_TEXT_LENGTH)
+  const hasTail = skip.end <= bytesStart && skip.end - skip.start > MAX_SKIP_TEXT_LENGTH && tailStart >= 0
+  const sizesIn = (part: string, offset: number) =>
+    Array.from(part.matchAll(SIZE), ({ 0: shown, index }) => ({ shown, index: offset + index }))
+  return [
+    ...sizesIn(skip.text, 0),
+    ...(hasTail ? sizesIn(text.slice(tailStart, skip.end), tailStart - skip.start) : []),
+  ]
+}
 
 function valueOf(shown: string): number {
   if (/^\d{1,7}$/.test(shown) || /^\d{9}$/.test(shown)) return Number(shown)
@@ -33,7 +46,7 @@ export function prependSize(source: SourceText, read: Reading): Reading {
   const [first, ...others] = read.chunks
   if (!first || areFrames(first.bytes) || hasOwnSize(first.bytes) || hasRequestHeader(first.bytes, 4)) return read
   for (const skip of read.skipped.slice(0, MAX_SEARCHED_SKIPS)) {
-    for (const { 0: shown, index } of skip.text.matchAll(SIZE)) {
+    for (const { shown, index } of findSizes(source, skip, extentOf(first).start)) {
       // A dump ends with the address after its last byte, which equals its length.
       const isClosingAddress =
         index === 0 &&
