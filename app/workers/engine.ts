@@ -1,5 +1,6 @@
 /** Finds the frames in an input, and diagnoses a frame. It runs in the paste worker, and directly in an embed. */
 import {
+  countStrays,
   formatNumber,
   listSkippedLines,
   recogniseClient,
@@ -78,7 +79,12 @@ export async function readInput(
   const source = new SourceText(typeof input === 'string' ? input : '')
   const skipped = listSkippedLines(source, parsed)
   const lister = new ItemLister(source, explanation?.answers)
-  const ofText = { explanation, skippedLines: skipped.length, lines: countLines(source, skipped, explanation?.answers) }
+  const ofText = {
+    explanation,
+    skippedLines: skipped.length,
+    strays: countStrays(source, parsed, skipped),
+    lines: countLines(source, skipped, explanation?.answers),
+  }
   if (isInputProblem(parsed))
     return { ...ofText, parsed, frames: [], items: lister.list(), refused: [], hasSecrets: isSecretText }
   const length = parsed.chunks.reduce((sum, { bytes }) => sum + bytes.length, 0)

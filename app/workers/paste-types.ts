@@ -12,6 +12,7 @@ import type {
   KafkaClient,
   LateRecords,
   Splice,
+  StrayLines,
 } from '../../codec/index.ts'
 
 /** In longer texts, the page neither highlights nor dims characters. */
@@ -73,6 +74,7 @@ export interface InputResult {
   readonly refused: readonly string[]
   /** The number of lines that are not blank and gave no bytes. */
   readonly skippedLines?: number
+  readonly strays?: StrayLines | undefined
   /** The explanations of the error messages that no frame or record holds. */
   readonly explanation?: TextExplanation | undefined
   /** Whether there is a password, a token or a key in it. */

@@ -19,6 +19,7 @@ import {
   type ParsedInput,
   ranksBelowErrors,
   type Side,
+  type StrayLines,
   topicOfSegment,
 } from '../../codec/index.ts'
 import {
@@ -67,6 +68,7 @@ export interface InputStatus {
   readonly skipped: ParsedInput['skipped'][number][]
   moreSkipped: number
   skippedLines: number
+  strays?: StrayLines | undefined
   /** Whether a part of the input could not be read. A note has said why. */
   isIncomplete: boolean
   /** Whether it is no failure that there are no frames. */
@@ -144,6 +146,7 @@ export async function readFrames(options: FrameOptions, io: Io): Promise<ReadFra
     for (let section: FoundSection | undefined = first; section; section = (await sections.next()).value) {
       const { input, refused, explanation } = section
       found.explanation = explanation
+      found.strays = section.strays
       progress.clear()
       // A short snap length truncates most frames of a capture, so they are only counted.
       if (!content.isCapture) for (const note of inputNotes(section, explanation !== undefined)) io.note(note)

@@ -2,6 +2,7 @@
 import { listSkipped, type SkippedCounts } from '../net/skipped.ts'
 import type { FrameList } from './frame-list.ts'
 import { formatCount } from '../bytes/quantities.ts'
+import { visibleText } from '../bytes/visible-text.ts'
 
 /** For each reason: its kind, and the singular and plural that follow a count. Programs depend on the names. */
 const CAVEATS = {
@@ -52,7 +53,30 @@ export type CoverageCounts = Readonly<CaveatCounts & SkippedCounts>
 /** What was read. Responses count if their API is known, and batches if they are in no frame, as in a log segment. */
 export type ReadCounts = Record<'requests' | 'responses' | 'batches' | 'records', number>
 
-export type Coverage = Readonly<ReadCounts & Record<Kind, CoverageCounts>>
+/** The lines of a long log in which a word was not read as bytes, because it looks random. */
+export interface StrayLines {
+  readonly lines: number
+  /** How many of them have no frame either. These are also counted as `text-line`. */
+  readonly withoutFrame: number
+  /** From 1. */
+  readonly firstLine: number
+  /** The file that has this line, if several were read. */
+  readonly file?: string
+}
+
+export type Coverage = Readonly<ReadCounts & Record<Kind, CoverageCounts> & { strays?: StrayLines }>
+
+export function addStrays(first: StrayLines | undefined, later: StrayLines | undefined): StrayLines | undefined {
+  if (!first || !later) return first ?? later
+  return { ...first, lines: first.lines + later.lines, withoutFrame: first.withoutFrame + later.withoutFrame }
+}
+
+/** It never quotes a stray, which can be a token. */
+export function describeStrays({ lines, firstLine, file }: StrayLines): string {
+  const line = `line ${String(firstLine)}${file === undefined ? '' : ` of ${visibleText(file)}`}`
+  const where = lines === 1 ? `1 stray, in ${line}` : `strays in ${formatCount(lines, 'line')}, first in ${line}`
+  return `Not read: ${where}. A stray is a word of a long log that looks random, such as a token or a hash. To read one as bytes, decode its line alone.`
+}
 
 /** The other reasons of `SkippedCounts` are of the kind `skipped`. */
 const SKIPPED_KINDS: Readonly<Record<string, Kind>> = {
@@ -79,7 +103,15 @@ export function measureCoverage(list: FrameList | undefined, ...more: readonly C
       const group = kinds[kindOf(reason)]
       if (count > 0) group[reason] = (group[reason] ?? 0) + count
     }
-  return { requests: 0, responses: 0, batches: 0, records: 0, ...list?.read, ...kinds }
+  return {
+    requests: 0,
+    responses: 0,
+    batches: 0,
+    records: 0,
+    ...list?.read,
+    ...kinds,
+    ...(list?.strays && { strays: list.strays }),
+  }
 }
 
 function formatCounts(label: string, counts: CoverageCounts): string[] {
@@ -92,20 +124,20 @@ function formatCounts(label: string, counts: CoverageCounts): string[] {
   return clauses.length === 0 ? [] : [`${label}: ${clauses.join('; ')}.${advice}`]
 }
 
-/** Up to five lines; none if everything was read and nothing was guessed. */
-export const describeCoverage = ({
-  truncated,
-  encrypted,
-  corrupt,
-  guessed,
-  skipped: { 'omitted-exchange': omitted, ...skipped },
-}: Coverage): string[] => [
-  ...formatCounts('This is a saved part of a recording', omitted === undefined ? {} : { 'omitted-exchange': omitted }),
-  ...formatCounts('Not fully read', truncated),
-  ...formatCounts('Corrupt', corrupt),
-  ...formatCounts('Guessed', guessed),
-  ...formatCounts('Skipped', { ...encrypted, ...skipped }),
-]
+/** Up to six lines; none if everything was read and nothing was guessed. */
+export function describeCoverage({ truncated, encrypted, corrupt, guessed, skipped, strays }: Coverage): string[] {
+  const { 'omitted-exchange': omitted, 'text-line': textLines = 0, ...others } = skipped
+  const saved = omitted === undefined ? {} : { 'omitted-exchange': omitted }
+  const otherLines = Math.max(0, textLines - (strays?.withoutFrame ?? 0))
+  return [
+    ...formatCounts('This is a saved part of a recording', saved),
+    ...formatCounts('Not fully read', truncated),
+    ...formatCounts('Corrupt', corrupt),
+    ...formatCounts('Guessed', guessed),
+    ...formatCounts('Skipped', { ...encrypted, ...others, 'text-line': otherLines }),
+    ...(strays ? [describeStrays(strays)] : []),
+  ]
+}
 
 const NOUNS = [
   ['requests', 'request', 'requests'],

@@ -76,7 +76,7 @@ function findAmongDoubtful<T extends Literal>(all: Sequence<T>, first: T): reado
 /** A size and a request's key and version, or a size and a correlation id. */
 const MAX_FIRST_FIELD_BYTES = 8
 /** Literals that are further apart, in characters, are not fields of one frame. */
-const MAX_GAP = 300
+export const MAX_GAP = 300
 
 /**
  * Whether proven bytes are just a part of the broken frame before them: a request after its wrong size, or a count and its

@@ -178,6 +178,8 @@ export interface InputChunk extends InputContext {
    * @internal
    */
   readonly hasSizeFromText?: true
+  /** @internal Whether it is a string whose text shows a secret. */
+  readonly hasSecret?: true
   /** @internal Whether its JSON has fields that contradict its `hex`. */
   readonly hasUnreadEdit?: true
   /** @internal */
@@ -299,6 +301,11 @@ export interface ParsedInput {
    * @internal
    */
   readonly events?: readonly NodeEvent[]
+  /**
+   * In a long log: the words that were not read as bytes because they look random, in order.
+   * @internal
+   */
+  readonly strays?: readonly Range[]
   /** Other forms that fit too, best first. */
   readonly alternatives: readonly InputForm[]
 }
@@ -342,6 +349,11 @@ export interface InputProblem {
    * @internal
    */
   readonly client?: KafkaClient | null
+  /**
+   * In a long log: the words that were not read as bytes because they look random, in order.
+   * @internal
+   */
+  readonly strays?: readonly Range[]
   /** Forms as which the text can be read. */
   readonly alternatives: readonly InputForm[]
 }

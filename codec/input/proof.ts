@@ -56,6 +56,15 @@ export const isProven = (bytes: Uint8Array): boolean => proofOf(bytes) === PROOF
 /** Whether the bytes show by themselves that they are meant as a frame, sound or broken. */
 export const resemblesFrame = (bytes: Uint8Array): boolean => proofOf(bytes) >= PROOF.zeroHeader
 
+/** No log prints a larger frame in pieces. */
+const MAX_SPLIT_FRAME_SIZE = 1 << 24
+
+/** Whether bytes can be the first piece of a frame. */
+export function mayLackItsEnd(bytes: Uint8Array): boolean {
+  const size = int32At(bytes, 0)
+  return resemblesFrame(bytes) || (size > bytes.length - 4 && size < MAX_SPLIT_FRAME_SIZE)
+}
+
 export const decodesAsRequest = (bytes: Uint8Array, format: Format): boolean =>
   decodePlain(bytes, { format, side: 'request' }).problems.every(({ severity }) => severity === 'info')
 

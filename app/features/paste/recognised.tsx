@@ -5,6 +5,7 @@
 import { useEffect, useState } from 'react'
 import {
   describeCaveats,
+  describeStrays,
   formatCount,
   formatNumber,
   formatInputProblem,
@@ -52,6 +53,7 @@ export function InputNotes({ showsBytes }: { readonly showsBytes: boolean }) {
         ) : (
           showsBytes && <Remarks parsed={found.parsed} found={found} />
         ))}
+      {found?.strays && <p className="paste-remark">{describeStrays(found.strays)}</p>}
       {found?.refused.map((sentence) => (
         <p key={sentence} className="error-note">
           {sentence}

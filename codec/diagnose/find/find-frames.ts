@@ -7,7 +7,8 @@ import { foreignProtocol } from '../recognise/foreign.ts'
 import { type Identified, identify, IdentifyState } from '../identify/identify.ts'
 import { type ChunkPart, splitChunks } from '../split/split-chunks.ts'
 import { byStart, extentOf, inTextOrder } from '../../input/claims.ts'
-import { parseInput } from '../../input/parse-input.ts'
+import { isLongLog, readLongLog } from '../../input/long-log.ts'
+import { parseSource } from '../../input/parse-input.ts'
 import {
   type InputChunk,
   type InputForm,
@@ -17,6 +18,8 @@ import {
   type ParsedInput,
   type SkipReason,
 } from '../../input/parsed-input.ts'
+import { SourceText } from '../../input/source-text.ts'
+import { Strays } from '../../input/strays.ts'
 import { textInBytes } from '../../input/text-in-bytes.ts'
 import { withEchoes } from '../../frame/choose-format.ts'
 import { decodePlain } from '../../frame/decode.ts'
@@ -41,7 +44,7 @@ export async function findFrames(input: string | Uint8Array, options: FindOption
   const finder = new FrameFinder(options)
   // The caller can show the progress before the text is read, because that cannot be interrupted.
   await finder.slicer.next()
-  return finder.find(recogniseInput(input, options.form, options.spans))
+  return finder.find(recogniseInput(input, options.form, options))
 }
 
 /** The decode budget for explaining mistakes, shared by all frames of the input. */
@@ -169,11 +172,12 @@ function mayBePrintedValue({ connection, direction, isGuess, holes }: InputChunk
 /** What is wrong with a found frame. `chosen` has priority over how it was recognised. A known layout is not decoded again. */
 export function diagnoseFound(frame: FoundFrame, chosen: Parameters<typeof diagnose>[1] = {}): Diagnosis {
   if (frame.foreign) return diagnose(frame.bytes, chosen)
-  if (frame.printed?.part === 'key') return diagnose(frame.bytes, frame.spec, frame)
   // A request names its own API and version; if the caller chose others, the diagnosis says so.
   const found = diagnose(
     frame.bytes,
-    { ...frame.spec, ...chosen, expectedCorrelationId: frame.expectedCorrelationId },
+    frame.printed?.part === 'key'
+      ? frame.spec
+      : { ...frame.spec, ...chosen, expectedCorrelationId: frame.expectedCorrelationId },
     frame,
   )
   const diagnosis = frame.echoes ? { ...found, layout: withEchoes(found.layout, frame.echoes) } : found
@@ -185,20 +189,38 @@ export function diagnoseFound(frame: FoundFrame, chosen: Parameters<typeof diagn
 
 async function* noFrames(): AsyncGenerator<never> {}
 
-/** The bytes in a text, or binary data itself. */
+/** Whether the user said what the bytes are. They need not look like frames then. */
+export const hasSpec = ({ spec = {} }: FindOptions): boolean =>
+  Object.values<unknown>(spec).some((one) => one !== undefined)
+
+/** The bytes in a whole text, or binary data itself. */
 export function recogniseInput(
   input: string | Uint8Array,
   form: InputForm | undefined,
-  spans = false,
+  options: Pick<FindOptions, 'spans' | 'spec'> = {},
 ): ParsedInput | InputProblem {
-  const bytes = (): Uint8Array => (typeof input === 'string' ? utf8Encode(input) : input)
-  if (form === 'binary') return asBinaryInput(bytes())
-  const text = typeof input === 'string' ? input : textInBytes(input, form !== undefined)
-  if (text === undefined) return asBinaryInput(bytes())
+  const bytes = typeof input === 'string' ? undefined : input
+  const text =
+    typeof input === 'string' ? input : form === 'binary' ? undefined : textInBytes(input, form !== undefined)
+  if (text === undefined) return asBinaryInput(bytes!)
+  const parse = (source: SourceText): ParsedInput | InputProblem => recogniseText(source, form, bytes)
+  const source = new SourceText(text, options.spans)
+  const hasStrays = form === undefined && !hasSpec(options) && isLongLog(text)
+  return hasStrays ? readLongLog(source, new Strays(), parse) : parse(source)
+}
+
+/** `encoded` is the text as it was given, if that was in bytes. */
+export function recogniseText(
+  source: SourceText,
+  form: InputForm | undefined,
+  encoded?: Uint8Array,
+): ParsedInput | InputProblem {
+  const { text } = source
+  const bytes = (): Uint8Array => encoded ?? utf8Encode(text)
   // Its arrays of numbers and its base64 are fields, not the bytes of a frame.
-  if (form === undefined && findKafkaJsonFits(text).length > 0) return asBinaryInput(bytes())
-  if (form !== undefined) return parseInput(text, { form, spans })
-  const found = preferJoinedFields(text, parseInput(text, { spans }), spans)
+  if (form === 'binary' || (form === undefined && findKafkaJsonFits(text).length > 0)) return asBinaryInput(bytes())
+  if (form !== undefined) return parseSource(source, form)
+  const found = preferJoinedFields(text, parseSource(source), source.tracksSpans)
   if (!isInputProblem(found) || found.problem !== 'no-bytes') return found
   // The response of a web server is text without a dump, but it can still be recognised.
   const foreign = foreignProtocol(bytes())

@@ -5,13 +5,24 @@ const labelAt = (text: string, at: number): string => text.slice(Math.max(0, at 
 
 /** What can stand between a label and its value. */
 const TO_VALUE = `["'\`]?(?: is| was)?[ \\t]{0,3}[:=#@]?[ \\t]{0,3}[("'\`[{<]{0,2}(?:0x)?$`
+/** Words that merely end in "id", unlike `traceid`. */
+const BEFORE_NO_ID = '[vV]al|\\b(?:[sS]a|[pP]a|[lL]a|[dD]|[aA]?[vV]o|[gG]r|[hH]ybr|[rR]ap)'
 const ID_LABEL = new RegExp(
-  `(?:(?:\\b|_)(?:ids?|Ids?|IDs?|uuid|UUID|[tT]race|[sS]pan|[cC]ommit|[sS]ession|sha\\d*|SHA-?\\d*|md5|[hH]ash|[dD]igest|[cC]ontainer|[aA]ddr(?:ess)?|pc|sp|fp|nid|tid|[tT]hread|[rR]evision|[vV]ersion|[bB]uild|[pP]ort)|[a-z](?:Id|ID|id)|\\w@|\\bat(?= 0x))${TO_VALUE}`,
+  `(?:(?:\\b|_)(?:ids?|Ids?|IDs?|uuid|UUID|[tT]race|[sS]pan|[cC]ommit|[sS]ession|sha\\d*|SHA-?\\d*|md5|[hH]ash|[dD]igest|[cC]ontainer|[aA]ddr(?:ess)?|pc|sp|fp|nid|tid|[tT]hread|[rR]evision|[vV]ersion|[bB]uild|[pP]ort)|[a-z](?:Id|ID|(?<!${BEFORE_NO_ID})id)|\\w@|\\bat(?= 0x))${TO_VALUE}`,
 )
 const BYTES_LABEL = new RegExp(
   `(?:bytes?|hex|data|payload|value|key|frame|buf(?:fer)?|body|message|msg|record|packet|raw|request|response|reply|sen[dt]|sending|got|get|receiv\\w+|recv|read|wr[io]te|returns?)\\W{0,6}(?:\\w{1,8}\\W{1,3}){0,2}(?:0x)?$`,
   'i',
 )
+/** What opens a literal or a wrapper around it, as in `Some(b"`, `[]byte{0x`, `<Buffer ` and `{"type":"Buffer","data":[`. */
+const OPENINGS = [
+  String.raw`[^\w,;\n]`,
+  String.raw`[\w.]{1,40}(?=[([{<!]|::)`,
+  String.raw`\b(?:[bBrR]{1,2}(?=\\*["'])|new |0x|u?(?:byte|int8)\b|u8\b|\d{1,9}\))`,
+  String.raw`(?:Slow|Fast)?Buffer |type\W{1,12}Buffer\W{1,12}data|0\\?":`,
+]
+/** Other labels of bytes, such as "got" and "key", also stand before tokens. */
+const VALUE_LABEL = new RegExp(`(?<=(?:payload|value|body|bytes|frame|hex)(?:${OPENINGS.join('|')}){1,24})`, 'iy')
 const COUNTED_LABEL = new RegExp(
   `(?:partitions?|replicas?|isr|ids|nodes|brokers|leaders?|voters|observers|offsets|ports|versions|epochs|codes|keys|sizes|counts|latenc\\w+|assign\\w+|lags?)${TO_VALUE}`,
   'i',
@@ -22,6 +33,12 @@ export const isLabelledAsId = (text: string, at: number): boolean => ID_LABEL.te
 
 /** Whether one of the last words before an offset says that bytes follow. */
 export const isLabelledAsBytes = (text: string, at: number): boolean => BYTES_LABEL.test(labelAt(text, at))
+
+/** Whether the word before an offset calls it a value or a frame, whatever literal holds it. */
+export function isLabelledAsValue(text: string, at: number): boolean {
+  VALUE_LABEL.lastIndex = at
+  return VALUE_LABEL.test(text)
+}
 
 /** Whether the list at an offset has numbers of partitions, brokers or the like. */
 export function isCounted(text: string, at: number, values?: Uint8Array): boolean {

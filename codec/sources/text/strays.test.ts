@@ -1,9 +1,9 @@
 /** Words in a long log that only look like bytes, and rare bytes that are meant. */
-import { createHash } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { getMessage } from '../../catalog/message-schemas.ts'
 import type { FindOptions, FindProgress } from '../../diagnose/find/found-frame.ts'
 import { encodeMessage, sampleValue } from '../../index.ts'
+import { logOf, noise, STRAYS } from '../../testdata/paste/long-logs.ts'
 import { openContent } from '../read-file.ts'
 import { findFramesInFile } from './sections.ts'
 
@@ -13,26 +13,6 @@ const request = (id: number): string => `0000001000120000${int32(id)}000673686f7
 async function* inChunks(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < bytes.length; at += size) yield await Promise.resolve(bytes.subarray(at, at + size))
 }
-
-const noise = (i: number, count: number): Buffer =>
-  createHash('shake256', { outputLength: count }).update(String(i)).digest()
-const toBase64Url = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64url')
-
-/** Each is read as bytes where its line is pasted alone. */
-const STRAYS: Record<string, (i: number) => string> = {
-  'a token': (i) => `refreshed with ${noise(i, 256).toString('base64')}`,
-  'a token with a timestamp': (i) =>
-    `refreshed with ${Buffer.concat([Buffer.of(0x80, 0, 0, 0, 0), noise(i, 68)]).toString('base64')}`,
-  'a hash': (i) => `checked 00${noise(i, 31).toString('hex')}`,
-  'a list of numbers': (i) => `got [${noise(i, 24).join(', ')}]`,
-  'a histogram': (i) => `buckets [0, 0, 0, ${[14 + (i % 3), ...noise(i, 19).map((byte) => byte % 30)].join(', ')}]`,
-  'a padded id': (i) => `traceId=${'0'.repeat(16)}84b371c400473f${(i % 100).toString(16).padStart(2, '0')}`,
-  'a JWT': (i) =>
-    `got ${toBase64Url({ alg: 'HS256' })}.${toBase64Url({ sub: `user-${i}` })}.${noise(i, 32).toString('base64url')}`,
-}
-
-const logOf = (count: number, special: (i: number) => string | false): string[] =>
-  Array.from({ length: count }, (_, i) => `10:15:10 INFO ${special(i) || `order ${i} is saved`}`)
 
 async function scan(lines: readonly string[], length: number, options: FindOptions = {}) {
   let [longest, skippedLines] = [0, 0]
@@ -108,8 +88,7 @@ describe('a long log', { tags: 'slow' }, () => {
     expect((await scan([line], 8000)).found).toEqual([bytes.toString('hex')])
     for (const count of [1, 3]) {
       const lines = logOf(1000, (i) => i % 300 === 50 && i < 300 * count && line)
-      // Without a size, nothing shows whether a later line continues the bytes.
-      expect((await scan(lines, 8000)).found.join('')).toBe(bytes.toString('hex').repeat(count))
+      expect((await scan(lines, 8000)).found).toEqual(Array(count).fill(bytes.toString('hex')))
     }
   })
 

@@ -1,4 +1,5 @@
 /** Everything that a person can paste: dumps, logs of clients and brokers, frames as JSON Lines. */
+import { addStrays } from '../../conversation/coverage.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { LogClock } from '../../diagnose/find/log-timeline.ts'
 import type { TextExplanation } from '../../explain/explain-text.ts'
@@ -65,10 +66,13 @@ export async function readTextFrames(
   let isReadingDescribed = false
   const logClock = logClocks.get(list) ?? new LogClock()
   logClocks.set(list, logClock)
+  const earlierStrays = list.strays
   const how = { signal, form, logClock, explainsErrors: onRemark !== undefined }
   for await (const section of findFramesInFile(content, how, sectionLength)) {
     const { input: found, frames, refused, count, skippedLines, damagedLines, explanation } = section
     if (explanation && section.isLast) onRemark?.(pointToDecode(explanation, list.length > 0 || count !== 0))
+    if (section.strays)
+      list.strays = addStrays(earlierStrays, { ...section.strays, ...(input.isNamed === true && { file: input.name }) })
     if (isInputProblem(found)) {
       if (!explanation || !isAnsweredByErrors(found)) onRemark?.(formatUnexplained(found))
       list.skip(

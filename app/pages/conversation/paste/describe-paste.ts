@@ -135,7 +135,8 @@ function nameSource(paste: Paste, pasted: Pasted, found: InputResult): string {
 
 /** `From 436 lines of a Java client log. 183 lines have no frame.` */
 export function describeConversationSource(found: InputResult, withoutRecords: number, hasEdits: boolean): string {
-  const { parsed, client, lines, skippedLines = 0 } = found
+  const { parsed, client, lines, strays } = found
+  const skippedLines = (found.skippedLines ?? 0) - (strays?.withoutFrame ?? 0)
   const form = parsed.form === 'message-log' && client ? `a ${CLIENT_LABELS[client]} client log` : nameForms(found)
   const source = lines?.count ? `${formatCount(lines.count, 'line')} of ${form}` : form
   const edits = hasEdits ? ', with your edits' : ''
