@@ -86,7 +86,7 @@ function describeFrame(
     headerVersion: hasHeader ? (headerVersion ?? null) : null,
     confidence: found.sure ? 'certain' : 'could be',
     ...(found.line !== undefined && { line: found.line }),
-    ...(found.printed && { record: printedToJson(found.printed) }),
+    ...(found.printed && { record: printedToJson(found.printed, showSecrets) }),
     hex: maskHex(bytes, secretsIn(layout)),
     ...parts(layout, secretsIn(layout)),
     nodes: found.printed?.record[found.printed.part] === null ? [] : guard(nodesOf(spaces, secretsIn)),

@@ -42,11 +42,11 @@ export const isRecognised = ({ found, diagnosis: { foreign, spec } }: DiagnosedF
   (found.sure || getApi(spec.apiKey ?? -1) !== undefined || !spec.format.endsWith('body'))
 
 /** The line above a frame: what it is and how large. */
-export function formatHeading(frame: DiagnosedFrame, paint: Paint): string {
+export function formatHeading(frame: DiagnosedFrame, paint: Paint, showSecrets = false): string {
   const { index, count, bytes, found, diagnosis } = frame
   const number = count === 1 ? '' : `Frame ${index + 1}${count === undefined ? '' : ` of ${count}`}: `
   const size = plural(bytes.length, 'byte')
-  if (found.printed) return paint('bold', describePrinted(found.printed))
+  if (found.printed) return paint('bold', describePrinted(found.printed, showSecrets))
   if (diagnosis.foreign) return paint('bold', `${number}not Kafka, ${size}`)
   const { side, apiKey, version } = diagnosis.spec
   const name = nameOf({ ...diagnosis.spec, side, apiKey, version })

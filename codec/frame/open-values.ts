@@ -19,6 +19,7 @@ import { startsLikeMsgpackMap } from '../nested/values/msgpack.ts'
 import { type BatchPlace, type Precedent, Precedents } from '../nested/values/precedents.ts'
 import { type ResolvedValue, resolveValue, type ValueContext } from '../nested/values/resolve.ts'
 import { findStoreKeyType } from '../nested/values/self-describing.ts'
+import { SECRET_FORMAT } from '../nested/secrets/echoed-secrets.ts'
 import { NO_SCHEMAS, type RecordPart, type Schemas } from '../nested/values/types.ts'
 import {
   addHeaderRows,
@@ -57,7 +58,9 @@ export function openValues(layout: Layout, options: ValueOptions = {}, origin = 
       ).tape
     : new ValuePass(layout, options, origin).run()
   // Formats can be chosen for the new rows too.
-  if (tape !== layout.tape && [...(subject.formats?.keys() ?? [])].some((path) => path.includes('payload')))
+  const isForNewRows = ([path, name]: [string, string]): boolean =>
+    path.includes('payload') || (isAlone && name === SECRET_FORMAT)
+  if (tape !== layout.tape && [...(subject.formats ?? [])].some(isForNewRows))
     tape = opened(new Layout(tape, subject, layout.origin), subject.formats).tape
   return new Layout(
     tape,

@@ -6,6 +6,7 @@ import {
   hasSecrets,
   isFirst,
   knownSecretsOf,
+  listSecretPaths,
   sidesOf,
   specOf,
   toRecordFrame,
@@ -75,7 +76,8 @@ function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: rea
   const isMessage = list.kind(index) === 'message'
   const layout = decodeAs(bytes, spec)
   const known = knownSecretsOf(list)
-  const echoes = known.findEchoes(layout).map(({ path }) => path)
+  const printed = list.printed.get(index)
+  const echoes = [...known.findEchoes(layout).map(({ path }) => path), ...listSecretPaths(printed)]
   // The response may repeat a secret of its request, and the analysis may not have reached this exchange yet.
   if (!list.isResponse(index)) known.learn(layout)
   return {
@@ -84,7 +86,7 @@ function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: rea
     start: 0,
     chunk: index,
     position: { connection: list.connection(index), ordinal: countRepeats(list, index) },
-    printed: list.printed.get(index),
+    printed,
     direction: list.isResponse(index) ? 'server' : 'client',
     sure: !isMessage || spec.apiKey !== undefined,
     candidates: [],

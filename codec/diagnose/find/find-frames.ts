@@ -18,6 +18,7 @@ import {
   type ParsedInput,
   type SkipReason,
 } from '../../input/parsed-input.ts'
+import { ROOT_PATH } from '../../input/secret-values.ts'
 import { SourceText } from '../../input/source-text.ts'
 import { Strays } from '../../input/strays.ts'
 import { textInBytes } from '../../input/text-in-bytes.ts'
@@ -277,6 +278,8 @@ function frameOf(
     candidates,
     layout,
     ...inspectNested(layout, secrets),
+    // A frame masks its own secrets.
+    ...(input.hasSecret && spec.format.startsWith('reading:') && { hasSecrets: true, echoes: [ROOT_PATH] }),
     ...(foreign && { worst: 'error' as const }),
     holes: holes.filter(({ at }) => at >= start && at <= end).map(({ at }) => at - start),
     leftOut: [],

@@ -68,7 +68,7 @@ export interface FoundFrame extends InputContext {
   readonly worst: Severity | 'none'
   /** Whether it contains a password, a token or a key. True when in doubt. */
   readonly hasSecrets: boolean
-  /** Paths of the error messages that repeat a secret of an earlier frame. */
+  /** Paths of the error messages that repeat a secret of an earlier frame. The empty path is a value whose text shows one. */
   readonly echoes?: readonly string[]
   /** The bytes of a line break after it, which belong to no frame. */
   readonly newline?: number

@@ -3,6 +3,7 @@
  */
 import { uint16At } from '../../bytes/numbers.ts'
 import type { InputChunk } from '../../input/parsed-input.ts'
+import { listSecretPaths } from '../../input/secret-values.ts'
 import type { PrintedPart } from '../../input/tools/printed-record.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
@@ -34,6 +35,7 @@ export function specOfPrinted({ record: { topic, key, value }, part }: PrintedPa
 export function toPrintedFrame({ bytes, printed }: InputChunk, chunk: number, stated?: Partial<FrameSpec>): FoundFrame {
   const own = specOfPrinted(printed!)
   const spec = stated && printed!.part === 'value' ? { ...own, ...stated } : own
+  const { masked } = printed!.record
   let layout: Layout | undefined
   let whole: Layout | undefined
   const decode = (): Layout => (layout ??= decodePlain(bytes, spec))
@@ -48,6 +50,7 @@ export function toPrintedFrame({ bytes, printed }: InputChunk, chunk: number, st
     candidates: [],
     holes: [],
     leftOut: [],
+    ...(masked && { echoes: listSecretPaths(printed) }),
     get layout() {
       return decode()
     },
@@ -55,7 +58,7 @@ export function toPrintedFrame({ bytes, printed }: InputChunk, chunk: number, st
       return worstOf(open().problems)
     },
     get hasSecrets() {
-      return hasSecrets(open())
+      return masked !== undefined || hasSecrets(open())
     },
   }
 }

@@ -43,6 +43,11 @@ export interface PrintedRecord {
    * @internal
    */
   readonly error?: string
+  /**
+   * Its parts with asterisks, if its text shows a secret. A part without one is the record's own object.
+   * @internal
+   */
+  readonly masked?: Pick<PrintedRecord, 'key' | 'value' | 'headers'>
 }
 
 /** The key or the value of a printed record. A key that is plain text appears only in its record. */
@@ -55,3 +60,10 @@ export interface PrintedPart {
    */
   readonly precedent?: Uint8Array | undefined
 }
+
+/**
+ * The record as an output shows it.
+ * @internal
+ */
+export const asShown = (record: PrintedRecord, showSecrets = false): PrintedRecord =>
+  showSecrets || !record.masked ? record : { ...record, ...record.masked }

@@ -18,7 +18,7 @@ const MAX_HEX_BYTES = 32
 export function valueText(layout: Layout, row: number): string {
   const shape = layout.shape(row)
   if (shape.code === 'none') return ''
-  const summary = summarizeRow(layout, row)
+  const summary = shape.secret === true ? undefined : summarizeRow(layout, row)
   if (summary !== undefined) return summary
   // Bytes are only read, so they are not copied.
   const value = BYTES_CODES.has(shape.code) ? layout.content(row) : layout.value(row)

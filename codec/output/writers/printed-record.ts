@@ -2,7 +2,7 @@
 import { hexEncode } from '../../bytes/hex.ts'
 import { quotedText, visibleText } from '../../bytes/visible-text.ts'
 import { decodeHeaderValue } from '../../analysis/records/header-value.ts'
-import type { PrintedPart } from '../../input/tools/printed-record.ts'
+import { asShown, type PrintedPart } from '../../input/tools/printed-record.ts'
 import { plural } from '../../bytes/quantities.ts'
 import { formatTimestamp } from './format-timestamp.ts'
 
@@ -27,7 +27,8 @@ export function summarisePrinted(record: PrintedPart['record']): string {
 }
 
 /** `Value of tides[0], offset 4, key "pier-7": 33 bytes`, with only what the tool printed. */
-export function describePrinted({ record, part }: PrintedPart): string {
+export function describePrinted({ record: whole, part }: PrintedPart, showSecrets = false): string {
+  const record = asShown(whole, showSecrets)
   const { topic, partition, offset, timestamp, key, value, headers, caveats } = record
   const hasTextKey = part === 'value' && decodeHeaderValue(key)?.format === 'text'
   const details = [
@@ -51,7 +52,10 @@ export function describePrinted({ record, part }: PrintedPart): string {
 const longToJson = (value: number | bigint | null) => (typeof value === 'bigint' ? String(value) : value)
 
 /** The `record` of a frame in the JSON of `decode`. */
-export const printedToJson = ({ record, part }: PrintedPart) => ({
+export const printedToJson = ({ record, part }: PrintedPart, showSecrets = false) =>
+  toJson({ record: asShown(record, showSecrets), part })
+
+const toJson = ({ record, part }: PrintedPart) => ({
   part,
   topic: record.topic,
   partition: record.partition,

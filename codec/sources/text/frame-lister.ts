@@ -8,7 +8,7 @@ import { decodePlain } from '../../frame/decode.ts'
 import { hasHeader } from '../../frame/frame-spec.ts'
 import { isGuessedRecord } from '../../input/format-input.ts'
 import type { ConnectionEnd, InputConnection } from '../../input/parsed-input.ts'
-import type { PrintedPart } from '../../input/tools/printed-record.ts'
+import { ROOT_PATH, toLoneValue } from '../../input/secret-values.ts'
 import type { ConnectionClose } from '../../net/byte-stream.ts'
 import type { ReadOptions } from '../source.ts'
 import { addMark } from '../../conversation/unseen.ts'
@@ -18,20 +18,6 @@ import { markFromJson } from '../../conversation/unseen-mark.ts'
 const MAX_PRESERVED_ID = 1 << 18
 
 const ALWAYS_LISTED: readonly FrameKind[] = ['message', 'sasl-token', 'record-batch', 'printed-record']
-
-const toLoneValue = (value: Uint8Array): PrintedPart => ({
-  part: 'value',
-  record: {
-    topic: null,
-    partition: null,
-    offset: null,
-    timestamp: null,
-    key: null,
-    value,
-    headers: [],
-    caveats: { key: 'not-printed' },
-  },
-})
 
 const hasAllFields = ({ bytes, spec, sure }: Omit<FoundFrame, 'layout'>): boolean =>
   (sure || spec.side === 'request') &&
@@ -65,7 +51,8 @@ export class FrameLister {
     const { sink, onRemark } = this.#options
     const { spec, bytes, correlationId = 0, time, partner, closed } = frame
     const connection = this.connect(frame.connection)
-    const printed = frame.printed ?? (kindOfFormat(spec.format) === 'printed-record' ? toLoneValue(bytes) : undefined)
+    const isLoneValue = !frame.printed && kindOfFormat(spec.format) === 'printed-record'
+    const printed = isLoneValue ? toLoneValue(bytes, frame.echoes?.includes(ROOT_PATH) === true) : frame.printed
     // A record is listed once, with its value.
     const isExtraKey = printed?.part === 'key' && printed.record.value !== null
     const ownKind = printed ? 'printed-record' : hasHeader(spec) && spec.side ? 'message' : kindOfFormat(spec.format)

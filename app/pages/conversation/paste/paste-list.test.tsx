@@ -3,6 +3,7 @@ import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { API, encodeFrame, hexEncode } from '../../../../codec/index.ts'
 import { largeMetadata } from '../../../../codec/testdata/large-frames.ts'
+import { logOf, STRAYS } from '../../../../codec/testdata/paste/long-logs.ts'
 import { shownPaste, clickAndLoad, find, findAll, renderApp, textOf } from '../../../testing/render-app.tsx'
 import { readInput } from '../../../workers/engine.ts'
 import { appendText } from './insert-text.ts'
@@ -152,4 +153,12 @@ it.each([
   await paste(REQUEST, RESPONSE, frame)
   await openConversation()
   await expectText('main', note)
+})
+
+it('says that a long log has strays, and keeps a secret of its values masked', { tags: 'slow' }, async () => {
+  const value = (i: number) => i % 20_000 === 7 && `got b'{"id": ${i}, "password": "made-up-77"}'`
+  await paste(...logOf(36_000, (i) => value(i) || (i % 12_000 === 50 && STRAYS['a token']!(i))))
+  await expectText('#paste-found', 'strays in 3 lines, first in line 51.')
+  await expectText('.paste-side', '20007')
+  expect(textOf(find('.paste-side')) + textOf(find('[role=tree], [role=treegrid]'))).not.toContain('made-up-77')
 })
