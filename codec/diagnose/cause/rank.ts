@@ -1,18 +1,16 @@
 /**
  * Puts the explanations of a frame in order.
  *
- *     cap scores -----------> sort ------> shorten ----------> ask the request, if it is known
- *     of mistakes that only   by score     drop what is far    add rewrites, and move back
- *     mimic another one                    behind              what the request speaks against
+ *     cap scores -----------> sort ------> shorten ---------> add rewrites ---> ask the request,
+ *     of mistakes that only   by score     drop what is far   to the other      if it is known
+ *     mimic another one                    behind             versions
  */
-import { spliced } from '../../bytes/byte-arrays.ts'
-import { decodePlain } from '../../frame/decode.ts'
-import type { FrameSpec } from '../../frame/frame-spec.ts'
+import { isSameValue } from '../../edit/versions/carry-over.ts'
 import type { Layout } from '../../layout/layout.ts'
-import { checkResponse } from '../../rules/response/check-response.ts'
 import { type Explanation, type ExplanationCode, WHOLE_FRAME_CODES } from '../diagnosis.ts'
 import { isOtherLayout, withRewrite } from '../rewrite/with-rewrites.ts'
 import { MAX_SCORE_GAPS, RIVAL_MARGIN } from '../weights.ts'
+import { findOutcome, type Outcome } from './outcome.ts'
 
 /** The largest number of explanations with the same code. */
 const MAX_PER_CODE = 4
@@ -27,8 +25,11 @@ export interface RankContext {
 /** Best first. */
 export function rank(all: readonly Explanation[], context?: RankContext): Explanation[] {
   const capped = preferStatedVersion(preferValueVersion(preferWrittenUuid(all)))
-  const explanations = shorten(capped.toSorted(byScore))
-  return context?.request ? rankByRequest(explanations, context.layout, context.request) : explanations
+  const listed = shorten(capped.toSorted(byScore))
+  if (!context) return listed
+  const { layout, request } = context
+  const explanations = listed.map((one) => withRewrite(one, layout, request))
+  return request && explanations.length > 1 ? rankByRequest(explanations, layout, request) : explanations
 }
 
 /** Of equal scores, the one with fewer mistakes comes first. */
@@ -93,31 +94,70 @@ function shorten(sorted: readonly Explanation[]): Explanation[] {
     .slice(0, MAX_EXPLANATIONS)
 }
 
+interface Judged {
+  readonly explanation: Explanation
+  readonly outcome: Outcome
+}
+
 /**
- * Moves behind the other version what the request speaks against: another API, or a fix that breaks more rules. A rewrite
- * also wins a tie, because it reads the bytes as they are.
+ * The request decides before the scores do. Of these rules, the earlier wins:
+ *
+ * 1. An explanation that breaks more rules than another comes behind it, and is only a possible cause.
+ * 2. A version that fits exactly comes before a fix that reads other values. That fix is only a possible cause, and so
+ *    is the version if it has a lower score.
+ *
+ * Explanations that the request cannot judge come last, unless one of them leads without it.
  */
-function rankByRequest(sorted: Explanation[], layout: Layout, request: Layout): Explanation[] {
-  if (!sorted.some(isOtherLayout)) return sorted
+function rankByRequest(sorted: readonly Explanation[], { bytes }: Layout, request: Layout): Explanation[] {
+  const judged = sorted.flatMap((explanation): Judged | [] => {
+    const outcome = findOutcome(explanation, bytes, request)
+    return outcome ? { explanation, outcome } : []
+  })
+  const byRules = judged.toSorted((a, b) => byBrokenRules(a, b) || byScoreThenRewrite(a.explanation, b.explanation))
+  const kept = byRules.filter((one) => byBrokenRules(one, byRules[0]!) === 0)
+  const refuted = byRules.slice(kept.length).map(({ explanation }) => asPossibleCause(explanation))
+  const others = listUnjudged(sorted, judged, request)
+  const staysFirst = others[0] === sorted[0] && !(sorted[0]!.code === 'other-api' && sorted.some(isOtherLayout))
+  const [first, last] = staysFirst ? [others.slice(0, 1), others.slice(1)] : [[], others]
+  return [...first, ...preferExactVersion(kept), ...refuted, ...last]
+}
+
+/** A mismatch that both have cancels out. A rule counts once, however many elements break it; those only settle a tie. */
+function byBrokenRules({ outcome: a }: Judged, { outcome: b }: Judged): number {
+  const countRules = ({ mismatches }: Outcome): number => new Set(mismatches.map(({ rule }) => rule)).size
+  return countRules(a) - countRules(b) || a.mismatches.length - b.mismatches.length
+}
+
+/** A rewrite wins a tie, because it reads the bytes as they are. */
+const byScoreThenRewrite = (a: Explanation, b: Explanation): number =>
+  b.score - a.score || Number(b.rewrite !== undefined) - Number(a.rewrite !== undefined)
+
+const asPossibleCause = (one: Explanation): Explanation => ({ ...one, doubt: one.doubt ?? 'weak' })
+
+/** An older version also fits if it skips a broken tagged field as unknown. It then has weak evidence, and no rewrite. */
+const fitsExactly = (one: Explanation): boolean => isOtherLayout(one) && !(one.noRewrite && one.doubt === 'weak')
+
+/** A fix with the same values, such as a missing tag buffer, says more than the version does, and keeps its place. */
+function preferExactVersion(judged: readonly Judged[]): Explanation[] {
+  const versions = judged.filter(({ explanation }) => fitsExactly(explanation))
+  const hasValuesOfVersion = ({ outcome: { body } }: Judged): boolean =>
+    versions.some(({ outcome }) => isSameValue(outcome.body, body))
+  const isBeaten = (one: Judged): boolean =>
+    versions.length > 0 && one.explanation.fix !== undefined && !hasValuesOfVersion(one)
+  const beaten = judged.filter(isBeaten)
+  const [best, ...others] = judged.filter((one) => !beaten.includes(one)).map(({ explanation }) => explanation)
+  if (!best) return []
+  const hasOvertaken = best !== judged[0]!.explanation
+  return [
+    hasOvertaken ? { ...best, doubt: 'others' } : best,
+    ...others,
+    ...beaten.map(({ explanation }) => asPossibleCause(explanation)),
+  ]
+}
+
+function listUnjudged(sorted: readonly Explanation[], judged: readonly Judged[], { subject }: Layout): Explanation[] {
   // The request settles the API, so "Other API" with that API only repeats "Other version".
-  const explanations = sorted
-    .filter(
-      ({ code, apiKey, side }) => code !== 'other-api' || apiKey !== request.subject.apiKey || side !== 'response',
-    )
-    .map((one) => withRewrite(one, layout, request))
-  const end = explanations.findIndex(isOtherLayout) + 1
-  const { rewrite, score: ownScore } = explanations[end - 1]!
-  const countMismatches = (fixed: Uint8Array, spec: FrameSpec): number =>
-    checkResponse(decodePlain(fixed, spec), request).length
-  const allowed = rewrite && end > 1 ? countMismatches(rewrite.bytes, rewrite.spec) : Infinity
-  const isRefuted = ({ code, fix, fixedSpec, score }: Explanation): boolean => {
-    if (!fix || !fixedSpec) return code === 'other-api'
-    return (
-      (rewrite !== undefined && score <= ownScore) ||
-      countMismatches(spliced(layout.bytes, fix.changes), fixedSpec) > allowed
-    )
-  }
-  const refuted = explanations.slice(0, end).filter(isRefuted)
-  const doubted = refuted.map((one): Explanation => (one === explanations[0] ? { ...one, doubt: 'others' } : one))
-  return [...explanations.slice(0, end).filter((one) => !refuted.includes(one)), ...doubted, ...explanations.slice(end)]
+  const repeatsVersion = ({ code, apiKey, side }: Explanation): boolean =>
+    code === 'other-api' && apiKey === subject.apiKey && side === 'response' && sorted.some(isOtherLayout)
+  return sorted.filter((one) => !repeatsVersion(one) && !judged.some(({ explanation }) => explanation === one))
 }

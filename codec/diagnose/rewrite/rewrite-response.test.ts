@@ -1,78 +1,28 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { spliced } from '../../bytes/byte-arrays.ts'
-import { hexEncode } from '../../bytes/hex.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import { type ApiInfo, getApi, listApis } from '../../catalog/apis.ts'
-import { getMessage } from '../../catalog/message-schemas.ts'
-import { sampleValue } from '../../edit/samples.ts'
-import { isArrayValue, isStructValue, type MemberValue } from '../../edit/versions/carry-over.ts'
 import { decodeAs, decodeFrame } from '../../frame/decode.ts'
-import { encodeFrame } from '../../frame/encode-frame.ts'
 import type { Format } from '../../frame/frame-spec.ts'
-import type { Side } from '../../frame/header.ts'
 import { partOf } from '../../frame/value-of.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { encodeBatch } from '../../records/encode.ts'
 import { checkResponse } from '../../rules/response/check-response.ts'
-import type { StructValue, Value } from '../../schema/types.ts'
+import type { Value } from '../../schema/types.ts'
+import {
+  example,
+  isNoDefault,
+  layOut,
+  listValues,
+  listVersions,
+  valuePart,
+  VERSION_PAIRS,
+  without,
+} from '../../testdata/example-messages.ts'
 import { someOf } from '../../testdata/runs.ts'
 import { diagnose } from '../diagnose.ts'
 import { formatExplanation } from '../wording/format-diagnosis.ts'
 import { rewriteResponse } from './rewrite-response.ts'
-
-function layOut(api: ApiInfo, side: Side, version: number, body: Value): Layout {
-  const spec = { side, apiKey: api.apiKey, version }
-  return decodeFrame(encodeFrame({ ...spec, header: { correlationId: 9 }, body }), spec)
-}
-
-/** The example with `count` elements in each array of the body. Their names and ids differ, equally on both sides. */
-function example(api: ApiInfo, side: Side, version: number, count: number): Layout {
-  const vary = (value: MemberValue, key: string, i: number): MemberValue => {
-    if (i === 0) return value
-    if (isStructValue(value))
-      return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, vary(one, name, i)])) as StructValue
-    if (typeof value !== 'string' || value === '' || /^A+$/.test(value) || /host|protocol/i.test(key)) return value
-    return `${i}${value.slice(1)}`
-  }
-  const repeat = (struct: Value, isWanted: (key: string) => boolean): StructValue => {
-    const members = Object.entries(struct as StructValue).map(([key, value]) => {
-      if (!isWanted(key) || !isArrayValue(value) || value.length === 0) return [key, value]
-      // Later versions have the topics inside a group or a transaction.
-      const first = isStructValue(value[0]) ? repeat(value[0], (name) => /^topic(?:s|Results)$/.test(name)) : value[0]
-      return [key, Array.from({ length: count }, (_, i) => vary(first, key, i))]
-    })
-    return Object.fromEntries(members) as StructValue
-  }
-  const body = repeat(sampleValue(getMessage(api[side]), version, 'example'), (key) => !/brokers|apiKeys/.test(key))
-  return layOut(api, side, version, body)
-}
-
-/** Every value of the body as `Name=value`, sorted. A conversion can move a field, but keeps its name. */
-function listValues(layout: Layout, keep: (row: number) => boolean = () => true): string[] {
-  const values: string[] = []
-  for (let row = layout.row('body'); row < layout.rowCount; row++) {
-    const { role, name, field } = layout.shape(row)
-    const isScalar = role === 'element' ? layout.isLeaf(row) : field && !/array|struct/.test(field.type.kind)
-    if (!isScalar || !keep(row)) continue
-    const content = layout.content(row)
-    values.push(`${role === 'element' ? '' : name}=${content ? hexEncode(content) : (layout.value(row) as string)}`)
-  }
-  return values.sort()
-}
-
-function without(all: readonly string[], some: readonly string[]): string[] {
-  const rest = [...all]
-  for (const one of some) if (rest.includes(one)) rest.splice(rest.indexOf(one), 1)
-  return rest
-}
-
-const isNoDefault = (layout: Layout) => (row: number) => {
-  const value = layout.value(row)
-  const unset = layout.shape(row).field?.default
-  return value instanceof Uint8Array ? value.length > 0 : value !== unset
-}
-
-const valuePart = (named: string): string => named.slice(named.indexOf('='))
 
 const hasOtherLayout = (api: ApiInfo, a: number, b: number): boolean =>
   !decodesAs(example(api, 'response', a, 1), b) || !decodesAs(example(api, 'response', b, 1), a)
@@ -92,17 +42,18 @@ function checkRewrite(api: ApiInfo, from: number, to: number, count: number): bo
   const asked = new Set(listValues(request).map(valuePart))
   const isNotAsked = (one: string): boolean => !asked.has(valuePart(one))
   const lost = without(listValues(response, isNoDefault(response)), listValues(fixed))
-  expect(lost.filter(isNotAsked), `${name} loses`).toEqual([])
+  // For these, null is the same as their default, the empty string.
+  const isValue = (one: string): boolean => !/^(?:ErrorMessage|Documentation)=null$/.test(one)
+  expect(lost.filter(isNotAsked).filter(isValue), `${name} loses`).toEqual([])
   const invented = without(listValues(fixed, isNoDefault(fixed)), listValues(response))
-  expect(invented.filter(isNotAsked), `${name} invents`).toEqual([])
+  // v0 says the same with IsDefault and the type of the resource, which a test below checks.
+  const isNotDerived = (one: string): boolean => !(from === 0 && one.startsWith('ConfigSource='))
+  expect(invented.filter(isNotAsked).filter(isNotDerived), `${name} invents`).toEqual([])
   const before = checkResponse(response, example(api, 'request', from, count)).map(({ rule }) => rule)
   const after = checkResponse(fixed, request).map(({ rule }) => rule)
   expect(without(after, before), `${name} breaks`).toEqual([])
   return true
 }
-
-const listVersions = ({ versions: { lo, hi } }: ApiInfo): number[] =>
-  Array.from({ length: hi - lo + 1 }, (_, i) => lo + i)
 
 const NEIGHBOURS = listApis().flatMap((api) =>
   listVersions(api)
@@ -116,11 +67,7 @@ it.each([1, 3])('keeps every value, makes none up and breaks no rule, with %i el
   const downwards = NEIGHBOURS.filter(({ api, older, newer }) => checkRewrite(api, newer, older, count))
   expect(upwards.length / NEIGHBOURS.length).toBeGreaterThan(0.85)
   expect(downwards.length / NEIGHBOURS.length).toBeGreaterThan(0.6)
-  const distant = listApis().flatMap((api) =>
-    listVersions(api).flatMap((from) =>
-      listVersions(api).flatMap((to) => (Math.abs(from - to) > 1 ? { api, from, to } : [])),
-    ),
-  )
+  const distant = VERSION_PAIRS.filter(({ from, to }) => Math.abs(from - to) > 1)
   for (const { api, from, to } of someOf(distant)) checkRewrite(api, from, to, count)
 })
 
@@ -259,4 +206,77 @@ it('has no fix while the request is truncated', () => {
   const { bytes } = layOut(api, 'request', 4, { coordinatorKeys: ['billing'] })
   const request = decodeFrame(bytes.subarray(0, -4), { side: 'request' })
   expect(rewriteResponse(layOut(api, 'response', 3, COORDINATOR), request, 4)).toEqual({ reason: 'unreadable-request' })
+})
+
+function rewriteBody(name: string, [from, response]: [number, Value], [to, request]: [number, Value]): unknown {
+  const api = getApi(name)!
+  const result = rewriteResponse(layOut(api, 'response', from, response), layOut(api, 'request', to, request), to)
+  return 'reason' in result ? result : partOf(result.layout, 'body')
+}
+
+const repeat = <T>(count: number, make: (i: number) => T): T[] => Array.from({ length: count }, (_, i) => make(i))
+
+it.each([1, 3, 500])('loses nothing with %i error messages that are null or empty, but with a real one', (count) => {
+  const names = repeat(count, (i) => ({ name: `yarn-${i}` }))
+  const respond = (last: string | null): unknown => {
+    const topics = names.map((one, i) => ({ ...one, errorMessage: i === count - 1 ? last : null }))
+    return rewriteBody('CreateTopics', [2, { topics }], [0, { topics: names }])
+  }
+  expect(respond(null)).toMatchObject({ topics: names })
+  expect(respond('')).toMatchObject({ topics: names })
+  expect(respond('Too long')).toEqual({ reason: 'lost-value', path: `body.Topics[${count - 1}].ErrorMessage` })
+})
+
+it('writes "no protocol" as each version of JoinGroup has it', () => {
+  const refusal = { errorCode: 79, memberId: 'loom-1' }
+  expect(rewriteBody('JoinGroup', [9, { ...refusal, protocolName: null }], [5, {}])).toMatchObject({ protocolName: '' })
+  expect(rewriteBody('JoinGroup', [5, { ...refusal, protocolName: '' }], [9, {}])).toMatchObject({ protocolName: null })
+})
+
+it('keeps an empty rack and a null name apart from no value', () => {
+  const brokers = [{ nodeId: 1, host: 'kafka-1', port: 9092, rack: '' }]
+  expect(rewriteBody('Metadata', [1, { brokers }], [0, { topics: [] }])).toMatchObject({ path: 'body.Brokers[0].Rack' })
+  expect(rewriteBody('Metadata', [12, { topics: [{ name: null }] }], [11, {}])).toMatchObject({ reason: 'lost-value' })
+})
+
+describe.each([1, 3, 500])('OffsetFetch v1 with %i partitions', (count) => {
+  const asked = [{ name: 'yarns', partitionIndexes: repeat(count, (i) => i) }]
+  const topicsWith = (errorCode: number, last = {}) => {
+    const partition = (partitionIndex: number) => ({ partitionIndex, committedOffset: -1n, metadata: '', errorCode })
+    return [{ name: 'yarns', partitions: repeat(count, (i) => ({ ...partition(i), ...(i === count - 1 && last) })) }]
+  }
+  const respond = (topics: Value, to: number): unknown =>
+    rewriteBody(
+      'OffsetFetch',
+      [1, { topics }],
+      [to, to < 8 ? { topics: asked } : { groups: [{ groupId: 'weavers', topics: asked }] }],
+    )
+
+  it("moves a group's error to the group", () => {
+    expect(respond(topicsWith(16), 5)).toMatchObject({ errorCode: 16, topics: [] })
+    expect(respond(topicsWith(14), 8)).toMatchObject({ groups: [{ groupId: 'weavers', errorCode: 14, topics: [] }] })
+  })
+
+  it("leaves a partition's own error, and any error in v0", () => {
+    for (const code of [3, 29])
+      expect(respond(topicsWith(code), 5)).toMatchObject({ errorCode: 0, topics: topicsWith(code) })
+    expect(respond(topicsWith(16), 0)).toMatchObject({ topics: topicsWith(16) })
+  })
+
+  it("has no fix if a group's error would hide an offset", () => {
+    expect(respond(topicsWith(16, { committedOffset: 5n }), 8)).toMatchObject({ reason: 'lost-value' })
+  })
+})
+
+it.each([1, 3, 500])("gives %i configs of v0 a source that Java's admin client accepts, or no fix", (count) => {
+  const respond = (resourceType: number, isDefault: boolean): unknown => {
+    const resource = { resourceType, resourceName: '1' }
+    const configs = repeat(count, (i) => ({ name: `config-${i}`, value: '1', isDefault }))
+    return rewriteBody('DescribeConfigs', [0, { results: [{ ...resource, configs }] }], [4, { resources: [resource] }])
+  }
+  const withSource = (configSource: number) => ({ results: [{ configs: repeat(count, () => ({ configSource })) }] })
+  expect(respond(2, false)).toMatchObject(withSource(1))
+  expect(respond(4, false)).toMatchObject(withSource(4))
+  expect(respond(8, true)).toMatchObject(withSource(5))
+  expect(respond(8, false)).toEqual({ reason: 'unknown-value', path: 'body.Results[].Configs[].ConfigSource' })
 })

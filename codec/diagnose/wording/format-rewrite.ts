@@ -1,4 +1,4 @@
-/** The sentences on a response that is written again in the version of its request, or on why that cannot be done. */
+/** The sentences on a message that is written again in the version that it should have, or on why that cannot be done. */
 import { formatNumber } from '../../bytes/quantities.ts'
 import { ZERO_UUID } from '../../bytes/uuid.ts'
 import { quotedText } from '../../bytes/visible-text.ts'
@@ -18,16 +18,21 @@ function formatValue({ value, isArray }: FilledField): string {
 const joinWithAnd = (items: readonly string[]): string =>
   items.length > 1 ? `${items.slice(0, -1).join(', ')} and ${items.at(-1)!}` : items.join('')
 
-function describeFilled({ filled }: Rewrite): string[] {
+const lastName = (path: string): string => path.replace(/^.*\./, '')
+
+function describeFields({ filled, dropped }: Rewrite): string[] {
   const list = (source: FilledField['source']): string[] => [
     ...new Set(
       filled
         .filter((one) => one.source === source)
-        .map((one) => `${one.path.replace(/^.*\./, '')} (${formatValue(one)})`),
+        .map((one) => (source === 'derived' ? lastName(one.path) : `${lastName(one.path)} (${formatValue(one)})`)),
     ),
   ]
-  const [copied, defaults] = [list('request'), list('default')]
+  const [copied, derived, defaults] = [list('request'), list('derived'), list('default')]
+  const removed = [...new Set(dropped.map(lastName))]
   return [
+    removed.length > 0 && `${joinWithAnd(removed)} ${removed.length > 1 ? 'are' : 'is'} dropped.`,
+    derived.length > 0 && `${joinWithAnd(derived)} follows from the old fields, as in Java's client.`,
     copied.length > 0 && `${joinWithAnd(copied)} ${copied.length > 1 ? 'repeat' : 'repeats'} the request.`,
     defaults.length > 0 &&
       `${joinWithAnd(defaults)} ${defaults.length > 1 ? "get Kafka's defaults" : "gets Kafka's default"}.`,
@@ -38,6 +43,8 @@ function describeObstacle(obstacle: NoRewrite, own: number): string {
   switch (obstacle.reason) {
     case 'lost-value':
       return `the value of ${obstacle.path} would be lost in v${obstacle.version}.`
+    case 'unknown-value':
+      return `v${own} does not tell the value of ${obstacle.path}, and Java's client fails without it.`
     case 'several-keys':
       return `the request has ${formatNumber(obstacle.count)} elements in ${obstacle.path}, but v${own} cannot hold a result for each.`
     case 'broken-rule':
@@ -47,15 +54,19 @@ function describeObstacle(obstacle: NoRewrite, own: number): string {
   }
 }
 
-/** The advice on another version's layout, with what the request adds to it. */
-export function withRewriteAdvice(advice: Advice, { rewrite, noRewrite, version = 0 }: Explanation): Advice {
-  if (rewrite) {
-    const remedy = [`Write the same values as v${rewrite.spec.version!}.`, ...describeFilled(rewrite)].join(' ')
-    return { text: advice.text, remedy }
-  }
+const instructRewrite = (start: string, rewrite: Rewrite): string =>
+  [`${start} the same values as v${rewrite.spec.version!}.`, ...describeFields(rewrite)].join(' ')
+
+/** The second offer of an explanation that has a fix too. */
+export const formatRewrite = (rewrite: Rewrite): string => instructRewrite('Or keep the header, and write', rewrite)
+
+/** The advice on another version's layout, with its rewrite, or with why there is none. */
+export function withRewriteAdvice(advice: Advice, { fix, rewrite, noRewrite, version = 0 }: Explanation): Advice {
+  const { text } = advice
+  const ofHeader = `Write v${version} in the header, and expect the response as v${version}.`
+  if (rewrite) return { text, remedy: fix ? ofHeader : instructRewrite('Write', rewrite) }
   if (!noRewrite) return advice
-  return {
-    text: `${advice.text} There is no fix: ${describeObstacle(noRewrite, version)}`,
-    remedy: `Encode the response as v${noRewrite.version}.`,
-  }
+  const obstacle = describeObstacle(noRewrite, version)
+  if (fix) return { text: `${text} The body cannot be converted: ${obstacle}`, remedy: ofHeader }
+  return { text: `${text} There is no fix: ${obstacle}`, remedy: `Encode the response as v${noRewrite.version}.` }
 }

@@ -1,0 +1,39 @@
+/** What a response is by one of its explanations, in the version of its request: its values, and the rules that it breaks. */
+import { decodePlain } from '../../frame/decode.ts'
+import type { Layout } from '../../layout/layout.ts'
+import { checkResponse, fieldAt, isReadable, type ResponseMismatch } from '../../rules/response/check-response.ts'
+import type { Value } from '../../schema/types.ts'
+import type { Explanation } from '../diagnosis.ts'
+import { orObstacle, valuesOf } from '../rewrite/convert-frame.ts'
+import { rewriteRequest } from '../rewrite/rewrite-request.ts'
+import { convertResponse } from '../rewrite/rewrite-response.ts'
+import { decodeAsExplained, isOtherLayout } from '../rewrite/with-rewrites.ts'
+
+export interface Outcome {
+  readonly mismatches: readonly ResponseMismatch[]
+  /** The body. Undefined if the request's version cannot express it. */
+  readonly body: Value | undefined
+}
+
+/** Undefined if the explanation takes the bytes for something else, or leaves a problem that keeps the rules from running. */
+export function findOutcome(explanation: Explanation, bytes: Uint8Array, request: Layout): Outcome | undefined {
+  const { fix, rewrite, noRewrite } = explanation
+  if (!fix && !isOtherLayout(explanation)) return undefined
+  const response = rewrite ? decodePlain(rewrite.bytes, rewrite.spec) : decodeAsExplained(bytes, explanation)
+  if (!isReadable(fieldAt(response, 'body'))) return undefined
+  if (!noRewrite) return { mismatches: checkResponse(response, request), body: valuesOf(response).body }
+  const converted = orObstacle(() => convertResponse(response, request, noRewrite.version))
+  return {
+    mismatches: checkInOwnVersion(response, request),
+    body: 'reason' in converted ? undefined : valuesOf(converted.layout).body,
+  }
+}
+
+/** Against the request in the response's version. If that cannot express it, only the rules within the response apply. */
+function checkInOwnVersion(response: Layout, request: Layout): ResponseMismatch[] {
+  const version = response.subject.version!
+  const converted = isReadable(fieldAt(request, 'body')) ? rewriteRequest(request, version) : undefined
+  const ownRequest = converted && 'layout' in converted ? converted.layout : undefined
+  const pairing = checkResponse(response, request).filter(({ code }) => code !== 'response-version')
+  return [...pairing, ...checkResponse(response, ownRequest).filter(({ kind }) => kind !== 'pairing')]
+}
