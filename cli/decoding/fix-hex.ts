@@ -26,7 +26,7 @@ export function fixHex(fix: Fix, bytes: Uint8Array, secrets: readonly Range[], s
   return pairs.slice(fix.start - start, pairs.length - (end - fix.end)).join('')
 }
 
-/** The whole response after a rewrite. A secret can show as one only in the right version. */
+/** The whole frame after a rewrite. A secret can show as one only in the right version. */
 export function rewriteHex(
   rewrite: NonNullable<Explanation['rewrite']>,
   bytes: Uint8Array,

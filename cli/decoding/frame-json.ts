@@ -248,6 +248,7 @@ function explanationJson(
         version: rewrite.spec.version!,
         hex: rewriteHex(rewrite, bytes, secrets, showSecrets),
         filled: rewrite.filled.map(({ path, source }) => ({ path, source })),
+        ...(rewrite.dropped.length > 0 && { dropped: [...rewrite.dropped] }),
       },
     }),
   }

@@ -1,10 +1,11 @@
 /** The problems of a frame in sentences, shown below the tree and below the bytes. */
-import type { Fix, OfferedRepair, Severity } from '../../codec/index.ts'
+import type { Explanation, Fix, OfferedRepair, Severity } from '../../codec/index.ts'
 import {
   plural,
   describePrinted,
   describeRecognition,
   explanationTitle,
+  findSameRewrite,
   findSecrets,
   formatExplanation,
   formatForeign,
@@ -13,6 +14,7 @@ import {
   formatReaction,
   formatRemark,
   DEPENDS_ON_READING,
+  formatRewrite,
   formatRootCause,
   formatViolation,
   getApi,
@@ -75,12 +77,9 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
   const label = found.sure && !found.isTextGuessed ? 'Cause' : 'Likely cause'
   const unlessPrinted = (text: string): string => (text === mistake ? '' : `: ${text}`)
   const offered = [
-    ...explanations.map((explanation) => [
+    ...explanations.map((explanation, i) => [
       `${paint('bold', explanationTitle(explanation))}${unlessPrinted(formatExplanation(explanation))}`,
-      ...listRepairs(explanation).flatMap((repair) => [
-        ...fixText(repair, layout.bytes, secrets, showSecrets),
-        ...rewriteText(repair, layout.bytes, secrets, showSecrets),
-      ]),
+      ...repairLines(explanations, i, layout.bytes, secrets, showSecrets),
     ]),
     ...others.slice(0, MAX_ALTERNATIVES).map(({ what, why }) => [`${paint('bold', what)}: ${why}`]),
   ]
@@ -138,6 +137,28 @@ function moreText(others: readonly OtherFit[]): string[] {
   return [`  and ${others.length} more ${what} (--format json lists all)`]
 }
 
+/** The repairs of one explanation. Versions with the same layout have the same rewrite, which is printed once. */
+function repairLines(
+  explanations: readonly Explanation[],
+  index: number,
+  bytes: Uint8Array,
+  secrets: Parameters<typeof hexPairs>[1],
+  showSecrets: boolean,
+): string[] {
+  return listRepairs(explanations[index]!).flatMap((repair, place) => {
+    const { rewrite } = repair
+    const changes = fixText(repair, bytes, secrets, showSecrets)
+    if (!rewrite) return changes
+    const label = `As v${rewrite.spec.version!}`
+    const first = findSameRewrite(explanations, rewrite)
+    if (first < index) return `${label}: the same bytes as in ${first + 1}`
+    // A rewrite can change more places than anyone would correct by hand.
+    const whole =
+      rewrite.bytes.length > MAX_REWRITE_BYTES ? [] : [`${label}: ${rewriteHex(rewrite, bytes, secrets, showSecrets)}`]
+    return [...(place > 0 ? [formatRewrite(rewrite)] : []), ...changes, ...whole]
+  })
+}
+
 /** The bytes that a fix changes, and the new bytes. */
 function fixText(
   { fix: { changes } }: OfferedRepair,
@@ -148,17 +169,6 @@ function fixText(
   const shown = changes.slice(0, MAX_CHANGES).map((change) => changeText(change, bytes, secrets, showSecrets))
   const more = changes.length - MAX_CHANGES
   return more > 0 ? [...shown, `and ${plural(more, 'more change')} (--format json has the whole fix)`] : shown
-}
-
-/** The whole response after a rewrite, which can change more places than anyone would correct by hand. */
-function rewriteText(
-  { rewrite }: OfferedRepair,
-  bytes: Uint8Array,
-  secrets: Parameters<typeof hexPairs>[1],
-  showSecrets: boolean,
-): string[] {
-  if (!rewrite || rewrite.bytes.length > MAX_REWRITE_BYTES) return []
-  return [`As v${rewrite.spec.version!}: ${rewriteHex(rewrite, bytes, secrets, showSecrets)}`]
 }
 
 const MAX_REWRITE_BYTES = 1024

@@ -1,24 +1,20 @@
 /** The panel of a frame's diagnosis: its causes, what else a decoder finds, and the other explanations. */
-import { type SyntheticEvent, useMemo } from 'react'
+import type { SyntheticEvent } from 'react'
 import { withRowLabels } from '../../text/row-labels.ts'
 import {
   bareSpec,
-  decodeAs,
   type Explanation,
   explanationTitle,
+  findSameRewrite,
   findStop,
   formatExplanation,
   formatNumber,
+  formatRewrite,
   plural,
-  hexDigits,
-  hexText,
   type Layout,
   listRepairs,
   type OfferedRepair,
-  type PlacedSplice,
-  placeSplices,
   type Range,
-  secretsIn,
   specLabel,
 } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
@@ -31,81 +27,17 @@ import { NARROW, useMedia } from '../../ui/use-media.ts'
 import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
 import { afterRepair, type FrameVerdict, needsCard, type NextStep } from './verdict.ts'
 import { Causes } from './causes.tsx'
+import { FixPreview, offsetText } from './fix-preview.tsx'
 import { findPath } from './mistakes.ts'
 import { type FrameRemark, listOtherExplanations, listRemarks } from './remarks.ts'
-import { useView } from '../../ui/view-store.ts'
 import { type JudgedFrame, nameReader } from './use-verdicts.ts'
 import { applyFix } from './verdict-slot.tsx'
 import './diagnosis-panel.css'
 
-/** Bytes shown on each side of a change. */
-const CONTEXT_BYTES = 3
-const MAX_CHANGES = 12
-const MAX_CHANGE_BYTES = 16
-
-interface FixPreviewProps {
-  readonly layout: Layout
-  readonly repair: OfferedRepair
-}
-
-/** The bytes that a fix would change, old and new, with their offsets and the bytes around them. */
-function FixPreview({ layout, repair: { fix, rewrite } }: FixPreviewProps) {
-  const { bytes } = layout
-  const secretsShown = useView((view) => view.secretsShown)
-  const secrets = secretsShown ? [] : secretsIn(layout)
-  const old = (start: number, end: number): string => hiddenHex(bytes.subarray(start, end), secrets, start)
-  const changes = placeSplices(fix.changes)
-  // The fields of a response in another version are misread, so its changes are named after the result.
-  const rewritten = useMemo(() => rewrite && decodeAs(rewrite.bytes, rewrite.spec), [rewrite])
-  const nameChange = ({ change, after }: PlacedSplice): string => {
-    if (!rewritten) return nameAt(layout, change.start)
-    return change.bytes.length > 0 ? nameAt(rewritten, after.start) : ''
-  }
-  return (
-    <div className="fix">
-      <ol>
-        {changes.slice(0, MAX_CHANGES).map((placed, i) => {
-          const { start, end, bytes: now, secrets: hidden = [] } = placed.change
-          const before = old(start, end)
-          const after = hiddenHex(now, secretsShown ? [] : hidden)
-          return (
-            <li key={i}>
-              <code className="fix-at">{offsetText(start)}</code>
-              <code className="fix-bytes">
-                {start > 0 && <span>{old(Math.max(0, start - CONTEXT_BYTES), start)}</span>}
-                {end > start && <del aria-label={`old ${before}`}>{before}</del>}
-                {now.length > 0 && <ins aria-label={`new ${after}`}>{after}</ins>}
-                <span>{old(end, Math.min(bytes.length, end + CONTEXT_BYTES))}</span>
-              </code>
-              <span className="fix-name" translate="no">
-                {nameChange(placed)}
-              </span>
-            </li>
-          )
-        })}
-        {changes.length > MAX_CHANGES && <li>{`and ${changes.length - MAX_CHANGES} more changes`}</li>}
-      </ol>
-    </div>
-  )
-}
-
-/** `07 ** 72`: bytes in hexadecimal, without those of secrets. `from` is the offset of the first one. */
-const hiddenHex = (bytes: Uint8Array, secrets: readonly Range[], from = 0): string =>
-  hexText(bytes, MAX_CHANGE_BYTES)
-    .split(' ')
-    .map((pair, i) => (secrets.some(({ start, end }) => from + i >= start && from + i < end) ? '**' : pair))
-    .join(' ')
-
-/** `0x0068`. */
-const offsetText = (offset: number): string => `0x${hexDigits(offset)}`
-
-function nameAt(layout: Layout, offset: number): string {
-  const row = layout.at(Math.min(offset, layout.bytes.length - 1))
-  return row < 0 || layout.shape(row).role === 'undecoded' ? '' : layout.name(row)
-}
-
 interface ExplanationItemProps {
   readonly explanation: Explanation
+  /** All explanations of the frame. */
+  readonly all: readonly Explanation[]
   readonly layout: Layout
   readonly onStep: (next: NextStep) => void
 }
@@ -114,9 +46,10 @@ interface ExplanationItemProps {
 const offersAsIs = ({ asIs, rewrite }: Explanation): boolean => asIs && !rewrite
 
 /** One explanation of broken bytes: what it means, and the ways to follow it. */
-function ExplanationItem({ explanation, layout, onStep }: ExplanationItemProps) {
+function ExplanationItem({ explanation, all, layout, onStep }: ExplanationItemProps) {
   const { asIs, problems } = explanation
-  const [repair] = listRepairs(explanation)
+  const [repair, second] = listRepairs(explanation)
+  const isNewRewrite = second?.rewrite && all[findSameRewrite(all, second.rewrite)] === explanation
   const sentence = withRowLabels(formatExplanation(explanation))
   const { bytes } = layout
   return (
@@ -143,8 +76,37 @@ function ExplanationItem({ explanation, layout, onStep }: ExplanationItemProps) 
         )}
       </div>
       <div className="explanation-fix">{repair && <FixPreview layout={layout} repair={repair} />}</div>
+      {isNewRewrite && <RewriteOffer repair={second} layout={layout} onStep={onStep} />}
     </li>
   )
+}
+
+/** A request's body in its stated version, as the alternative to the fix of its header. */
+function RewriteOffer({
+  repair,
+  layout,
+  onStep,
+}: Pick<ExplanationItemProps, 'layout' | 'onStep'> & { readonly repair: OfferedRepair }) {
+  return (
+    <div className="rewrite-offer">
+      <p>{formatRewrite(repair.rewrite!)}</p>
+      <Button variant="line" onClick={() => onStep(afterRepair(layout.bytes, repair))}>
+        {`Rewrite as v${repair.spec.version!}`}
+      </Button>
+      <details onToggle={revealIfOpen}>
+        <summary>What the rewrite changes</summary>
+        <FixPreview layout={layout} repair={repair} />
+      </details>
+    </div>
+  )
+}
+
+/** The second repair of the verdict's own explanation. The first is Apply fix. */
+function TakenRewrite({ frame, onStep }: Pick<ExplanationItemProps, 'onStep'> & { readonly frame: JudgedFrame }) {
+  const { explanation } = frame.verdict
+  const layout = useDocument(frame.shown.document, (state) => state.layout)
+  const [, second] = explanation ? listRepairs(explanation) : []
+  return second && <RewriteOffer repair={second} layout={layout} onStep={onStep} />
 }
 
 /** In a low window, a fold opens below the end of the panel's own scroll box. */
@@ -183,6 +145,7 @@ export function DiagnosisPanel({ frame }: { readonly frame: JudgedFrame }) {
           )}
         </div>
       )}
+      <TakenRewrite frame={frame} onStep={step} />
       {failure !== null && <p className="error-note">{`The diagnosis failed: ${failure}`}</p>}
       {!shown.mistakes && <RemarkList frame={frame} />}
       <div className="diagnosis-folds">
@@ -242,6 +205,7 @@ function OtherExplanations({ frame, onStep }: Pick<ExplanationItemProps, 'onStep
         <ExplanationItem
           key={`${explanation.code} ${String(i)}`}
           explanation={explanation}
+          all={frame.diagnosis?.explanations ?? others}
           layout={layout}
           onStep={onStep}
         />

@@ -41,6 +41,23 @@ it('offers the fix in place of another version, as one undo step', async () => {
   expect((await openInEditor(user))()).toEqual([`v4 ${REQUEST}`, `v4 ${AS_V4}`])
 })
 
+it("offers a request's body in its stated version beside the fix of its header", async () => {
+  const topics = [{ topic: 'yarns', partitions: [{ fetchOffset: 7310n, partitionMaxBytes: 1 << 20 }] }]
+  const fetch = (version: number): Uint8Array =>
+    encodeFrame({ side: 'request', apiKey: 1, version, header: { clientId: 'loom' }, body: { maxWaitMs: 500, topics } })
+  const user = await paste(hexEncode(fetch(5).with(7, 11)))
+  const { textContent } = await findDiagnosis()
+  expect(textContent).toContain('Write v6 in the header, and expect the response as v6.')
+  expect(textContent).toContain('Or keep the header, and write the same values as v11. SessionId (0)')
+  await user.click(within(verdict()).getByRole('button', { name: 'Apply fix' }))
+  await expectVerdict('Well-formed')
+  await user.click(screen.getByRole('button', { name: /^Undo/ }))
+  // v5 and v6 both fit, and share one offer.
+  await user.click(await screen.findByRole('button', { name: 'Rewrite as v11' }))
+  await expectVerdict('Well-formed')
+  expect((await openInEditor(user))()[0]).toBe(`v11 ${hexEncode(fetch(11))}`)
+})
+
 it('offers the same fix in the editor', async () => {
   const user = await paste(REQUEST, AS_V3)
   await findDiagnosis()

@@ -1,5 +1,12 @@
 /** What there is to say about a frame besides its verdict and its causes. */
-import { type Explanation, formatProblem, listRepairs, sameBytes, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
+import {
+  type Explanation,
+  formatProblem,
+  listRepairs,
+  type OfferedRepair,
+  sameBytes,
+  UNRECOGNISED_FORMAT,
+} from '../../../codec/index.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
 import { afterRepair, describeViolation, type JudgedState, judgeState, listProblems } from './verdict.ts'
@@ -42,9 +49,8 @@ export function listRemarks(
 /** The explanations that the verdict has not taken. */
 export function listOtherExplanations({ verdict, diagnosis }: JudgedFrame, { bytes }: JudgedState): Explanation[] {
   const { fix, explanation: taken } = verdict
-  const hasSameFix = (one: Explanation): boolean =>
-    fix !== undefined &&
-    'bytes' in fix &&
-    listRepairs(one).some((repair) => sameBytes(afterRepair(bytes, repair).bytes, fix.bytes))
+  const isTaken = (repair: OfferedRepair): boolean =>
+    fix !== undefined && 'bytes' in fix && sameBytes(afterRepair(bytes, repair).bytes, fix.bytes)
+  const hasSameFix = (one: Explanation): boolean => listRepairs(one).length > 0 && listRepairs(one).every(isTaken)
   return diagnosis?.explanations.filter((one) => one !== taken && !hasSameFix(one)) ?? []
 }

@@ -1,4 +1,4 @@
-/** A response in the layout of another version than its request's. */
+/** A response in the layout of another version than its request's, and a request in another than it states. */
 import { expect, it } from 'vitest'
 import { encodeFrame, getApi, hexEncode, utf8Encode, type Value } from '../../../codec/index.ts'
 import { runWith } from '../../testing/fake-io.ts'
@@ -51,4 +51,50 @@ it('masks a secret in the rewrite, unless secrets are shown', async () => {
   expect((await fixText()).replaceAll(' ', '')).not.toContain(hexEncode(hmac.subarray(0, 6)))
   expect(JSON.stringify(await firstReading(lines))).not.toContain(hexEncode(hmac.subarray(0, 6)))
   expect(await fixText('--show-secrets')).toContain(frame('response', 3, token))
+})
+
+/** A request of version `own` whose header states another. */
+function mislabel(name: string, own: number, stated: number, body: Value): { given: string; right: string } {
+  const encode = (version: number, fields: Value): Uint8Array =>
+    encodeFrame({ side: 'request', apiKey: getApi(name)!.apiKey, version, header: { clientId: 'loom' }, body: fields })
+  const { includeSynonyms: _, ...common } = body as Record<string, Value>
+  return { given: hexEncode(encode(own, body).with(7, stated)), right: hexEncode(encode(stated, common)) }
+}
+
+it("offers a request's body in its stated version after the fix of its header, and names what it drops", async () => {
+  const resources = [{ resourceType: 2, resourceName: 'yarns', configurationKeys: null }]
+  const { given, right } = mislabel('DescribeConfigs', 1, 0, { resources, includeSynonyms: true })
+  const { out } = await decode([given])
+  expect(out).toContain(
+    'At 0x0006 write 00 01 instead of 00 00\n     Or keep the header, and write the same values as v0. IncludeSynonyms is dropped.',
+  )
+  expect(out.split(`As v0: ${right}`)).toHaveLength(2)
+  expect(out).toContain('As v0: the same bytes as in ')
+  const { out: json } = await decode([given], '--format', 'json')
+  expect((JSON.parse(json) as { frames: { readings: unknown[] }[] }).frames[0]!.readings).toContainEqual(
+    expect.objectContaining({
+      version: 1,
+      fix: { start: 6, end: 8, hex: '0001' },
+      rewrite: { version: 0, hex: right, filled: [], dropped: ['body.IncludeSynonyms'] },
+    }),
+  )
+})
+
+it.each([
+  ['SaslAuthenticate', 1, 2, { authBytes: utf8Encode('\0weaver\0spindle-and-bobbin') }],
+  ['SaslAuthenticate', 2, 1, { authBytes: utf8Encode('\0weaver\0spindle-and-bobbin') }],
+  ['RenewDelegationToken', 1, 2, { hmac: utf8Encode('spindle-and-bobbin'), renewPeriodMs: 60_000n }],
+])('masks the rewrite of %s v%i as v%i like its request', async (name, own, stated, body) => {
+  const { given, right } = mislabel(name, own, stated, body)
+  const listRewrites = async (...options: string[]): Promise<string[]> => {
+    const { out } = await decode([given], '--format', 'json', ...options)
+    const { readings } = (JSON.parse(out) as { frames: { readings: { rewrite?: { hex: string } }[] }[] }).frames[0]!
+    return readings.flatMap(({ rewrite }) => rewrite?.hex ?? [])
+  }
+  expect(await listRewrites('--show-secrets')).toContain(right)
+  const fixText = (await decode([given])).out.split('Fixes and')[1]!.replaceAll(' ', '')
+  for (const part of ['spin', 'bbin']) {
+    expect((await listRewrites()).join()).not.toContain(hexEncode(utf8Encode(part)))
+    expect(fixText).not.toContain(hexEncode(utf8Encode(part)))
+  }
 })
