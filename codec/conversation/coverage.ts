@@ -74,8 +74,9 @@ export function addStrays(first: StrayLines | undefined, later: StrayLines | und
 /** It never quotes a stray, which can be a token. */
 export function describeStrays({ lines, firstLine, file }: StrayLines): string {
   const line = `line ${String(firstLine)}${file === undefined ? '' : ` of ${visibleText(file)}`}`
-  const where = lines === 1 ? `1 stray, in ${line}` : `strays in ${formatCount(lines, 'line')}, first in ${line}`
-  return `Not read: ${where}. A stray is a word of a long log that looks random, such as a token or a hash. To read one as bytes, decode its line alone.`
+  return lines === 1
+    ? `Not read: a stray in ${line}. It looks random, like a token or a hash. To read it, decode its line alone.`
+    : `Not read: strays in ${formatCount(lines, 'line')}, first in ${line}. They look random, like a token or a hash. To read one, decode its line alone.`
 }
 
 /** The other reasons of `SkippedCounts` are of the kind `skipped`. */

@@ -3,6 +3,9 @@ import { utf8Decode } from '../bytes/utf8.ts'
 
 /** UTF-8 without control characters, other than those of lines. Random bytes of this length seldom are. */
 const TEXT = /^(?:[^\p{Cc}\ufffd]|[\t\n\r]){5,}$/u
+// Noise soon has a control character, which spares decoding it.
+const isPrintable = (bytes: Uint8Array): boolean => !bytes.some((byte) => byte < 0x09) && TEXT.test(utf8Decode(bytes))
+
 /** One word in the alphabets of hex, base64 and JWTs, of at least 128 bits. */
 const LONG_WORD = /^[\w+/.-]{22,}={0,2}$/
 /** In base64, about two of three neighbours differ in case or kind. In a name, one pair for each word does. */
@@ -16,8 +19,7 @@ function isEncodedWord(text: string): boolean {
 }
 
 export function isText(bytes: Uint8Array): boolean {
-  const text = utf8Decode(bytes)
-  return TEXT.test(text) && !isEncodedWord(text)
+  return isPrintable(bytes) && !isEncodedWord(utf8Decode(bytes))
 }
 
 /** Padding or a timestamp gives a token one run of zeros. */
@@ -44,7 +46,7 @@ const SURE_BITS = 20
 
 /** Whether binary data has more names and small numbers than noise has. */
 export function looksSerialised(bytes: Uint8Array): boolean {
-  if (TEXT.test(utf8Decode(bytes))) return false
+  if (isPrintable(bytes)) return false
   const bits = bytes.reduce((sum, byte) => sum + weigh(byte), 0)
   return bits >= Math.min(SURE_BITS, bytes.length / 2)
 }
