@@ -46,6 +46,8 @@ interface ProbeOptions {
   readonly isEnclosed?: boolean
   /** Whether pairs of mistakes are not searched for. */
   readonly hasOneMistake?: boolean
+  /** Whether the spec is only one of several guesses. With edits, the schema of a wrong one would fit too. */
+  readonly isCandidate?: boolean
 }
 
 export class Probe {

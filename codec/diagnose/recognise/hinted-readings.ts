@@ -86,6 +86,7 @@ function readAsBroken(bytes: Uint8Array, { apiKey, side, version }: ApiHint, cho
     maxMistakes: 1,
     maxCost: Infinity,
     maxPenalty: Infinity,
+    triesEdits: true,
   } as const
   return LAYOUTS.map((format): FrameSpec => ({ format, side, apiKey, version }))
     .filter(

@@ -48,7 +48,7 @@ export function scoreRepaired(
 ): RepairedScore {
   if (!meter.mayTry) return NO_FIX
   const own = meter.part(MAX_READS)
-  const probe = new Probe(bytes, spec, own.count(decodePlain(bytes, spec)), own)
+  const probe = new Probe(bytes, spec, own.count(decodePlain(bytes, spec)), own, { isCandidate: true })
   const explanations = tryHypotheses(probe, hypotheses)
   meter.use(own)
   const best = explanations.find(({ format }) => format === spec.format)

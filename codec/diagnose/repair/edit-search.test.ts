@@ -182,6 +182,13 @@ it('names the field that an extra zero can be', () => {
   expect(formatExplanation(best!)).toContain('AllowAutoTopicCreation')
 })
 
+it('does not take a sound response for a request with edits', () => {
+  // Its correlation id also reads as Produce v5, which fits if TransactionalId is missing and Index is an int16.
+  const assignment = '0000 00000001 000a 746f2d636c6173736963 00000002 00000000 00000001 00000000'
+  const { spec, severity } = diagnose(framed(`00000005 00000000 0000 00000022 ${assignment}`))
+  expect([spec.side, spec.apiKey, severity]).toEqual(['response', 14, 'none'])
+})
+
 it('does not take a truncated frame for one with edits', () => {
   const { bytes, known } = commit(2, 3)
   for (let end = 30; end < bytes.length; end++) expect(isSure(diagnose(bytes.subarray(0, end), known))).toBe(false)
@@ -204,7 +211,7 @@ it.each(someApis(listApis()))('can add each field that another version of $name 
 describe('in recorded frames', { tags: 'slow' }, () => {
   const [TRIALS, SEED] = [300, 20270101]
 
-  it.each(SCHEMA_SLIPS.slice(1))('$name: the first cause is right in $goal of 100', ({ kinds, goal }) => {
+  it.each(SCHEMA_SLIPS)('$name: the first cause is right in $goal of 100', ({ kinds, goal }) => {
     const right = [...generateSchemaTrials(recordedFrames(), kinds, TRIALS, SEED)].filter(
       (trial) => judgeSchemaTrial(trial, diagnose(trial.broken, trial.known)) === 'right',
     )
