@@ -1,6 +1,6 @@
 /** Notes beside a diagnosis: other ways to decode the bytes, and the records that a request log omitted. */
 import { useState } from 'react'
-import { bareSpec, groupCandidates, specLabel, type Candidate } from '../../../codec/index.ts'
+import { bareSpec, groupCandidates, specLabel, type Candidate, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
@@ -49,7 +49,9 @@ export function OtherCandidates({ frame, document }: { readonly frame: FoundFram
   // A rival can be the same message, with or without a size.
   const hasRival = frame.candidates.some(({ isRival }) => isRival)
   const same = ({ spec }: Candidate): boolean => specLabel(spec) === now && (!hasRival || spec.format === format)
-  const others = frame.candidates.filter((candidate) => !same(candidate) && !candidate.isAbsurd)
+  // Nearly any bytes are some format with errors.
+  const mayHaveErrors = frame.spec.format !== UNRECOGNISED_FORMAT
+  const others = frame.candidates.filter((one) => !same(one) && !one.isAbsurd && (one.clean || mayHaveErrors))
   const groups = groupCandidates(others)
   const [all, setAll] = useState(false)
   if (others.length === 0) return null

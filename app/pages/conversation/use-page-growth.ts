@@ -16,7 +16,9 @@ function measureOuterHeight(element: Element): number {
 /** From the top of the page to the end of a pane at its lowest. 0 if the pane is hidden or has no minimum. */
 function measureNeed(page: Element, pane: Element): number {
   const parts = pane.querySelector('.parts')!
-  const minimum = parseFloat(getComputedStyle(parts).minHeight)
+  const { minHeight } = getComputedStyle(parts)
+  // A share of the pane needs no room of its own.
+  const minimum = minHeight.endsWith('%') ? 0 : parseFloat(minHeight)
   if (!minimum || pane.clientWidth === 0) return 0
   const above = pane.getBoundingClientRect().top - page.getBoundingClientRect().top
   return above + sumOf([...pane.children], (child) => (child === parts ? minimum : measureOuterHeight(child)))

@@ -109,7 +109,7 @@ function TakenRewrite({ frame, onStep }: Pick<ExplanationItemProps, 'onStep'> & 
   return second && <RewriteOffer repair={second} layout={layout} onStep={onStep} />
 }
 
-/** In a low window, a fold opens below the end of the panel's own scroll box. */
+/** In a low window, a fold opens below the end of the pane. */
 function revealIfOpen({ currentTarget }: SyntheticEvent<HTMLDetailsElement>): void {
   if (currentTarget.open) currentTarget.scrollIntoView({ block: 'nearest' })
 }

@@ -88,17 +88,15 @@ export function Remarks({ frame }: SlotProps) {
 
 /** Says which reading of a pasted frame with a certain cause is shown, and offers the other one. */
 export function MeantNote({ frame }: SlotProps) {
-  const { shown, findMeant, toggleMeant } = frame
-  if (!findMeant || !shown.mistakes?.every(({ hedge }) => !hedge) || !frame.verdict.fix) return null
+  const { shown, toggleMeant } = frame
+  if (!toggleMeant || !shown.mistakes?.every(({ hedge }) => !hedge) || !frame.verdict.fix) return null
   const asRead = `${nameReader(frame)} reads it`
   return (
     <p className="meant-note">
       <Phrase>Colours and fields show the frame as {shown.meant ? 'it was meant' : asRead}. </Phrase>
-      {toggleMeant && (
-        <button type="button" onClick={toggleMeant}>
-          {shown.meant ? `Show how ${asRead}` : 'Show it as it was meant'}
-        </button>
-      )}
+      <button type="button" onClick={toggleMeant}>
+        {shown.meant ? `Show how ${asRead}` : 'Show it as it was meant'}
+      </button>
     </p>
   )
 }

@@ -44,18 +44,7 @@ export function ValueNotes() {
   const layout = useDocument(document, (state) => state.layout)
   const opened = useDocument(document, (state) => state.opened)
   const isUnrecognised = useDocument(document, ({ spec }) => spec.format === UNRECOGNISED_FORMAT)
-  // Adding a schema makes the page decode them again.
-  if (isUnrecognised)
-    return (
-      <SchemaDrop
-        title="If these bytes are a record's key or value, add their schema."
-        onAdd={() => showSchemaDialog([])}
-      >
-        <Button variant="line" onClick={() => document.replace({ spec: { format: 'reading:record-value' } })}>
-          Decode as key or value
-        </Button>
-      </SchemaDrop>
-    )
+  if (isUnrecognised) return <ValueOffer />
   const all = listLayouts({ layout, opened })
     .flatMap((one) => one.problems.filter(isValueProblem))
     .sort(bySeverity)
@@ -83,6 +72,21 @@ export function ValueNotes() {
         <ProblemList problems={problems} onChoose={lacksSchema ? undefined : () => showSchemaDialog(listTargets())} />
       )}
     </>
+  )
+}
+
+/** For bytes that are not recognised. Adding a schema makes the page decode them again. */
+export function ValueOffer() {
+  const { document } = useShownBytes()
+  return (
+    <SchemaDrop
+      title="If these bytes are a record's key or value, add their schema."
+      onAdd={() => showSchemaDialog([])}
+    >
+      <Button variant="line" onClick={() => document.replace({ spec: { format: 'reading:record-value' } })}>
+        Decode as key or value
+      </Button>
+    </SchemaDrop>
   )
 }
 

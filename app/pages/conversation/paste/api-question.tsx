@@ -1,10 +1,11 @@
-/** The question that takes the place of the tree for bytes that fit nothing. */
+/** The question that takes the place of the tree for bytes that fit nothing, with all help for them. */
 import { type KeyboardEvent, useId, useRef, useState } from 'react'
 import { apiName } from '../../../../codec/index.ts'
 import { ApiOptions, useChoices } from '../../../features/paste/spec-choice.tsx'
 import { usePaste } from '../../../features/paste/paste.ts'
 import { Button } from '../../../ui/button.tsx'
 import { useFocusAfter } from '../../../ui/use-focus-after.ts'
+import { ValueOffer } from '../../../viewer/values/value-notes.tsx'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import './api-question.css'
 
@@ -60,6 +61,8 @@ export function ApiQuestion({ frame }: { readonly frame: FoundFrame }) {
       </div>
       <p className="api-hint">If this is a response, you can also paste its request on the line above it.</p>
       <p className="api-hint">If only a part of the text is the message, select that part.</p>
+      <p className="api-hint">For a record, an assignment or another structure, choose its format under Change.</p>
+      <ValueOffer />
     </section>
   )
 }
