@@ -192,12 +192,12 @@ export function* recordSpecs(bytes: Uint8Array): Iterable<FrameSpec> {
   if (startsRecords(bytes) || startsPartialBatch(bytes)) yield { format: 'recordset' }
   if (startsMetadata(bytes)) yield { format: 'metadata-record-value' }
   if (bytes.length > MAX_VALUE_BYTES) return
-  // Keys and values with a registry's prefix are ranked in value-reading.ts.
+  // Keys and values with a registry's prefix are ranked in value-reading.ts, and a record in record-reading.ts.
   for (const { name, fits } of allFormats())
-    if (name !== 'request' && name !== 'metadata-record' && !HAS_PREFIX.test(name) && fits(bytes))
-      yield { format: `reading:${name}` }
+    if (!READ_APART.includes(name) && !HAS_PREFIX.test(name) && fits(bytes)) yield { format: `reading:${name}` }
 }
 
+const READ_APART: readonly string[] = ['request', 'metadata-record', 'record']
 const HAS_PREFIX = /^(?:record-value|schema-registry)/
 
 /** Offsets of the first timestamp in a batch and in a message of magic 1. */

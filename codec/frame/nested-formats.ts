@@ -18,6 +18,7 @@ import { BATCHES_WITHIN } from '../nested/batches-within.ts'
 import { buildFieldFormats, type FieldFormat, KNOWN_TOPICS, userData } from '../nested/field-formats.ts'
 import { CONNECT_ASSIGNMENT, FRAMEWORK_FORMATS, STREAMS_ASSIGNMENT } from '../nested/framework-formats.ts'
 import { OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX } from '../nested/index-files.ts'
+import { LONE_RECORD } from '../nested/lone-record.ts'
 import { JSON_TEXT, NUMBER_FORMATS, PLAIN_TEXT } from '../nested/plain-formats.ts'
 import { PROTOBUF } from '../nested/protobuf/wire-format.ts'
 import { SCHEMA_REGISTRY, SCHEMA_REGISTRY_PROTOBUF } from '../nested/registry/prefix-format.ts'
@@ -99,6 +100,7 @@ const GENERAL: readonly NestedFormat[] = [
   SASL_OAUTHBEARER,
   SASL_FRAME,
   REQUEST,
+  LONE_RECORD,
   BATCHES_WITHIN,
   OFFSET_INDEX,
   TIME_INDEX,

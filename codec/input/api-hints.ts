@@ -1,7 +1,8 @@
-/** Notes which APIs the text names beside each chunk, as in `deleteGroupsResponse = ...`. `diagnose/` decides whether they fit. */
+/** Notes which APIs and formats the text names beside each chunk, as in `deleteGroupsResponse = ...`. `diagnose/` decides whether they fit. */
 import { extentOf } from './claims.ts'
 import type { ApiHint, ParsedInput } from './parsed-input.ts'
 import { findApiNames } from './prose/api-mentions.ts'
+import { findFormatName } from './prose/format-names.ts'
 import { isStructured, MAX_PARTS } from './rank-readings.ts'
 import type { SourceText } from './source-text.ts'
 
@@ -35,7 +36,8 @@ export function withApiHints(source: SourceText, input: ParsedInput): ParsedInpu
       version,
       ...(isBody && { isBody }),
     }))
-    return apiHints.length === 0 ? chunk : { ...chunk, apiHints }
+    const formatHint = findFormatName(source.text.slice(from, start))
+    return { ...chunk, ...(apiHints.length > 0 && { apiHints }), ...(formatHint && { formatHint }) }
   })
   return { ...input, chunks }
 }

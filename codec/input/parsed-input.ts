@@ -194,6 +194,11 @@ export interface InputChunk extends InputContext {
    * @internal
    */
   readonly apiHints?: readonly ApiHint[]
+  /**
+   * The nested format that an identifier before the bytes names.
+   * @internal
+   */
+  readonly formatHint?: Format
   /** @internal */
   readonly logged?: LineContext
   /** For a chunk of several packets: where each ends, and its time. */

@@ -89,7 +89,11 @@ async function search(
 ): Promise<WorkerDiagnosis> {
   // Aborting would end the worker, and a new one takes longer than the search.
   const diagnose = (choices: SpecChoices) => diagnoseInWorker(bytes, choices, new AbortController())
-  const named = isHinted && fixed.apiKey === undefined && (await diagnose({ ...fixed, apiKey: spec.apiKey }))
+  const named =
+    isHinted &&
+    spec.apiKey !== undefined &&
+    fixed.apiKey === undefined &&
+    (await diagnose({ ...fixed, apiKey: spec.apiKey }))
   return named && !isBroken(named.severity) ? { ...named, sure: false } : diagnose(fixed)
 }
 

@@ -29,7 +29,14 @@ import {
   type SpecChoices,
 } from './chosen-spec.ts'
 
-const PARTS: readonly Format[] = ['size+header+body', 'header+body', 'body', 'recordset', 'metadata-record-value']
+const PARTS: readonly Format[] = [
+  'size+header+body',
+  'header+body',
+  'body',
+  'recordset',
+  'reading:record',
+  'metadata-record-value',
+]
 /** Groups of nested formats, the most often pasted ones first. */
 const GROUPS: readonly (readonly [id: string, label: string])[] = [
   ['topics', 'Internal topics'],
@@ -102,7 +109,8 @@ export function SpecChoice({
     if (key === 'headerVersion') return 'from the version'
     if (spec[key] === undefined || isUnrecognised) return ''
     if (isInHeader({ format, side }, key)) return 'from the header'
-    if (key === 'apiKey' && found.isHinted && spec.apiKey === found.spec.apiKey) return 'from the text'
+    const hintedKey = found.spec.apiKey === undefined ? 'format' : 'apiKey'
+    if (key === hintedKey && found.isHinted && spec[key] === found.spec[key]) return 'from the text'
     const isProven = key !== 'version' && spec === found.spec && found.openVersions !== undefined
     return isGuess && !isProven ? 'a guess' : 'detected'
   }

@@ -5,15 +5,18 @@ import {
   fieldLines,
   getApi,
   hexEncode,
+  isFramed,
   layoutToText,
   markdownTable,
   rowToKafkaJson,
+  specTitle,
   visibleJson,
   type ByteForm,
   type FrameSpec,
   type Layout,
 } from '../../../codec/index.ts'
 import type { SelectedPart } from './frame-part.ts'
+import type { OfferedPart } from './list-parts.ts'
 
 export type CopyForm = ByteForm | 'fields' | 'text' | 'json' | 'markdown'
 
@@ -43,6 +46,17 @@ export function copyOf(form: CopyForm, layout: Layout, part: SelectedPart, spec:
     default:
       return bytesToText(bytes, form, constant)
   }
+}
+
+/** The name of a part in source code. Decode recognises a frame, a body, a record or a nested structure by it. */
+export function nameConstant({ kind, layout, part, state: { spec } }: OfferedPart): string {
+  if (kind === 'record' || kind === 'decompressed') return kind
+  if (kind === 'nested') return layout.shape(part!.row).format ?? part!.name
+  if (kind !== 'frame' && kind !== 'body') return part?.name || kind
+  if (!isFramed(spec) || spec.apiKey === undefined) return layout.subject.format ?? specTitle(spec)
+  const version = spec.version === undefined ? '' : `v${spec.version}`
+  const isBody = kind === 'body' || spec.format === 'body'
+  return [specTitle({ ...spec, version: undefined }), spec.side, version, isBody ? 'body' : ''].join(' ')
 }
 
 function rowOf({ row }: SelectedPart, what: string): number {

@@ -1,7 +1,7 @@
 /** The menu that copies a frame, or a part of it, in various forms, and downloads its bytes. */
 import { save } from '../../ui/save-bytes.ts'
 import { useState } from 'react'
-import { formatCount, isFramed, literalLabel, LITERAL_LANGUAGES, overlaps, specTitle } from '../../../codec/index.ts'
+import { formatCount, literalLabel, LITERAL_LANGUAGES, overlaps } from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
 import type { MenuGroup } from '../../ui/menu-content.tsx'
@@ -9,7 +9,7 @@ import { MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { say, warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { rememberCopy } from './copied-part.ts'
-import { copyOf, fileNameOf, type CopyForm } from './copy-forms.ts'
+import { copyOf, fileNameOf, nameConstant, type CopyForm } from './copy-forms.ts'
 import { bytesOfPart, type OfferedPart } from './list-parts.ts'
 
 /** The languages that the menu offers: those of common clients. The CLI has more. */
@@ -94,15 +94,4 @@ export function listCopyItems(offered: OfferedPart): MenuGroup[] {
 function nameInSentence({ kind, label, part }: OfferedPart): string {
   if (kind === 'decompressed') return 'The decompressed content'
   return kind === 'selection' && !part?.name ? 'The selection' : label
-}
-
-/** Decode recognises a frame, a body, a record or a nested structure by this name. */
-function nameConstant({ kind, layout, part, state: { spec } }: OfferedPart): string {
-  if (kind === 'record' || kind === 'decompressed') return kind
-  if (kind === 'nested') return layout.shape(part!.row).carries!
-  if (kind !== 'frame' && kind !== 'body') return part?.name || kind
-  if (!isFramed(spec) || spec.apiKey === undefined) return specTitle(spec)
-  const version = spec.version === undefined ? '' : `v${spec.version}`
-  const isBody = kind === 'body' || spec.format === 'body'
-  return [specTitle({ ...spec, version: undefined }), spec.side, version, isBody ? 'body' : ''].join(' ')
 }

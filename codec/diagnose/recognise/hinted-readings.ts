@@ -3,8 +3,10 @@
  * names bytes that have one mistake. It makes nothing certain, and does not overrule bytes that clearly are another API.
  */
 import { decodePlain } from '../../frame/decode.ts'
-import { type FrameSpec, hasHeader, hasSize, headerStart, sameSpec } from '../../frame/frame-spec.ts'
-import type { ApiHint } from '../../input/parsed-input.ts'
+import { type Format, type FrameSpec, hasHeader, hasSize, headerStart, sameSpec } from '../../frame/frame-spec.ts'
+import type { ApiHint, InputChunk } from '../../input/parsed-input.ts'
+import { MIN_UNSIZED_BYTES } from '../../input/proof.ts'
+import { startsValidRecords } from '../../records/valid-records.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { BATCH_HYPOTHESES } from '../cause/try-attempts.ts'
 import { surplusBytes, wrongSize } from '../hypotheses/size.ts'
@@ -29,7 +31,26 @@ const NAME_BONUS = CLEAN_BONUS + MAX_COMMON_COST
  * The reading that a whole name states, such as Copy gives to code, if the bytes decode so. Odd values and removed versions
  * do not count against it.
  */
-export function readAsNamed(bytes: Uint8Array, hint: ApiHint | undefined, chosen: Chosen): Candidate | undefined {
+export const readAsNamed = (
+  bytes: Uint8Array,
+  { apiHints, formatHint }: NamesBeside,
+  chosen: Chosen,
+): Candidate | undefined =>
+  readAsNamedMessage(bytes, apiHints?.[0], chosen) ?? readAsNamedFormat(bytes, formatHint, chosen)
+
+type NamesBeside = Pick<InputChunk, 'apiHints' | 'formatHint'>
+
+function readAsNamedFormat(bytes: Uint8Array, format: Format | undefined, chosen: Chosen): Candidate | undefined {
+  if (format === undefined || chosen.format !== undefined || !allowed({ format }, chosen)) return undefined
+  // A frame or a batch is often named after what it holds.
+  const isSound = !startsValidRecords(bytes) && !hasRightSize(bytes) && decodesCleanly(decodePlain(bytes, { format }))
+  return isSound ? { spec: { format }, clean: true, score: CLEAN_BONUS } : undefined
+}
+
+/** In fewer bytes, a structure's version and first length can look like a size. */
+const hasRightSize = (bytes: Uint8Array): boolean => matchSize(bytes) === 'whole' && bytes.length > MIN_UNSIZED_BYTES
+
+function readAsNamedMessage(bytes: Uint8Array, hint: ApiHint | undefined, chosen: Chosen): Candidate | undefined {
   if (hint?.side === undefined || hint.version === undefined || chosen.apiKey !== undefined) return undefined
   const { apiKey, side, version, isBody } = hint
   const { lo, hi } = getApi(apiKey)!.versions

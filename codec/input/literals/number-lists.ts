@@ -180,7 +180,9 @@ function withSiblings(
 /** The lists that are meant as bytes: those with a declaration, else those in brackets, else one that is nearly the whole text. */
 function choose(source: SourceText, lists: readonly ListWithLanguage[], forced: boolean): ListWithLanguage[] {
   const { text } = source
-  const named = lists.filter(({ language, list }) => language !== undefined && !isIndex(text, list))
+  const named = lists.filter(
+    ({ language, list }) => (language !== undefined || isPacked(text, list)) && !isIndex(text, list),
+  )
   if (named.length > 0) return named
   const length = text.trim().length
   const share = ({ list }: ListWithLanguage): number => (closeOf(text, list.valuesEnd) - list.start) / length
@@ -204,6 +206,14 @@ function choose(source: SourceText, lists: readonly ListWithLanguage[], forced: 
   if (shown.length > 0) return shown
   if (!forced || all.length === 0) return []
   return [all.reduce((longest, item) => (item.list.count > longest.list.count ? item : longest))]
+}
+
+const PACK_CALL = /[\s,]*\]\.pack\(["']C\*["']\)/y
+
+/** Ruby says only after an array that it holds bytes. */
+function isPacked(text: string, list: NumberList): boolean {
+  PACK_CALL.lastIndex = list.valuesEnd
+  return PACK_CALL.test(text)
 }
 
 /** Whether values have a version, a small int32 and a string. A list of partitions or brokers never repeats 0. */

@@ -1,4 +1,5 @@
 /** Reads base64 and base64url: a whole text of it, with or without line breaks, or long words of it among others. */
+import { int32At } from '../../bytes/numbers.ts'
 import type { InputChunk, InputForm } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, type ReaderResult, type Reading, Skips } from '../form-reader.ts'
 import { hexValue, isDecimal, isSpace, skipSpace, type SourceText, trimEnd } from '../source-text.ts'
@@ -53,11 +54,23 @@ export function readPlainBase64(source: SourceText, form?: InputForm): Reading |
     : undefined
 }
 
-/** Kafka's structures have zeros: beside a 0 or a -1 of 16 bits, or among ASCII. A word decodes to random bytes. */
+/** A word decodes to random bytes. */
 const looksStructured = (bytes: Uint8Array): boolean =>
+  hasNumbers(bytes) || startsNegative(bytes) || endsWithNoTags(bytes)
+
+/** Kafka's structures have zeros: beside a 0 or a -1 of 16 bits, or among ASCII. */
+const hasNumbers = (bytes: Uint8Array): boolean =>
   bytes.includes(0) &&
   (bytes.some((byte, i) => (byte === 0 || byte === 0xff) && bytes[i + 1] === byte) ||
     (bytes.length >= MIN_LENGTH && bytes.every((byte) => byte < 0x80)))
+
+/** An int32 such as -1. A line of nothing but slashes is a comment. */
+const startsNegative = (bytes: Uint8Array): boolean =>
+  int32At(bytes, 0) >> 8 === -1 && (bytes.length === 4 || bytes.some((byte) => byte !== 0xff))
+
+/** A flexible body without tagged fields, in whole groups. Words do not end in `AA`, `QA`, `gA` or `wA`. */
+const endsWithNoTags = (bytes: Uint8Array): boolean =>
+  bytes.length >= MIN_LENGTH && bytes.length % 3 === 0 && bytes.at(-1) === 0
 
 /** `payload:`, `payload=` and `print(`: their letters are not base64. */
 const LABEL = /^(?:[A-Za-z]?[a-z]{1,40}[:=]|(?!AA)\w{1,40}[.("'`])$/

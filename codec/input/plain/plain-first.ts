@@ -5,6 +5,7 @@
 import { concat, sameBytes } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import { int32At } from '../../bytes/numbers.ts'
+import { LONE_RECORD } from '../../nested/lone-record.ts'
 import { extentOf } from '../claims.ts'
 import { hasDumpShape } from '../dumps/dump-shape.ts'
 import { DUMP_FORMS } from '../dumps/hex-dump.ts'
@@ -49,8 +50,14 @@ export function readPlain(source: SourceText, form?: InputForm): Reading | undef
   if (form === 'hex') return hex
   const base64 = readPlainBase64(source)
   if (!base64) return hex
-  const mayBeHex = hex !== undefined || readPlainHex(source) !== undefined
+  const mayBeHex = hex !== undefined || mayBeHexWithMore(source)
   return !mayBeHex || isRatherBase64(source, base64, hex) ? base64 : hex
+}
+
+/** Hex with a typing error or a comment. Base64 can have `//` after its first digits too. */
+function mayBeHexWithMore(source: SourceText): boolean {
+  const read = readPlainHex(source)
+  return read !== undefined && ('problem' in read || bytesOf(read).length >= 4)
 }
 
 /** Fewer digits can be a pattern such as AAAABBBB. */
@@ -62,7 +69,7 @@ function isRatherBase64({ text }: SourceText, base64: Reading, hex: Reading | un
   if (proofOf(bytesOf(base64)) > Math.max(hexProof, PROOF.firstFrame)) return true
   const start = skipSpace(text, 0, text.length)
   const head = text.slice(start, start + 80).trimEnd()
-  if (head !== head.toUpperCase()) return head.startsWith('AA')
+  if (head !== head.toUpperCase()) return head.startsWith('AA') || (!hex && head.includes('AAAAAA'))
   if (!hex) return head.startsWith('AA') && head.includes('AAA')
   // Mostly zeros, but no mere filling with `aa`.
   const zeroCount = Array.from(head).filter((digit) => digit === 'A').length
@@ -92,7 +99,8 @@ function isWholeHex(source: SourceText): boolean {
 export function isBetterThanPlain(source: SourceText, other: Reading, plain: Uint8Array, form?: InputForm): boolean {
   if (sameBytes(bytesOf(other), plain)) return true
   const [first] = other.chunks
-  if (!first) return false
+  // Its length and three zeros look like a line number and a size.
+  if (!first || LONE_RECORD.fits(plain)) return false
   const isDump = other.chunks.some(
     (chunk) => DUMP_FORMS.includes(chunk.form ?? other.form) && hasDumpShape(source, extentOf(chunk)),
   )

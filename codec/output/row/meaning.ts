@@ -150,8 +150,9 @@ function wrappedOffset(layout: Layout, offset: bigint): string | undefined {
 
 function describeDelta(layout: Layout, row: number, delta: bigint): string | undefined {
   const { baseOffset, appended, stamp } = batchAround(layout, row)
-  if (layout.shape(row).name === 'offsetDelta')
-    return baseOffset === undefined ? undefined : `offset ${baseOffset + delta}`
+  const isOffset = layout.shape(row).name === 'offsetDelta'
+  if (baseOffset === undefined) return isOffset ? 'delta to the base offset' : 'delta to the base timestamp'
+  if (isOffset) return `offset ${baseOffset + delta}`
   if (stamp === undefined) return undefined
   // With log-append time, every record has the time when the broker appended the batch.
   return appended
