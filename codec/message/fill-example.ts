@@ -2,7 +2,7 @@
 import { hexDecode } from '../bytes/hex.ts'
 import { utf8Encode } from '../bytes/utf8.ts'
 import { getMessage } from '../catalog/message-schemas.ts'
-import { resolveMessage } from '../schema/resolve.ts'
+import { copyDefault, resolveMessage } from '../schema/resolve.ts'
 import type {
   ResolvedField,
   ResolvedMessage,
@@ -72,8 +72,8 @@ class Filler {
       const at = this.#at(struct, field, field.type)
       const path = `${parent}.${field.name}`
       const isFull = this.all || this.#isNeeded(field, path)
-      if (!isFull && field.tag >= 0 && !SENT_TAGS.test(at)) value[field.key] = field.default
-      else if (!isFull && ABSENT_FIELDS.test(at)) value[field.key] = field.nullable ? null : field.default
+      if (!isFull && field.tag >= 0 && !SENT_TAGS.test(at)) value[field.key] = copyDefault(field)
+      else if (!isFull && ABSENT_FIELDS.test(at)) value[field.key] = field.nullable ? null : copyDefault(field)
       else if (!isFull && EMPTY_ARRAYS.test(at)) value[field.key] = []
       else value[field.key] = this.#value(field.type, field, struct, scope, index, path)
     }
@@ -100,7 +100,7 @@ class Filler {
     path: string,
   ): Value {
     if (type.kind === 'struct') return this.struct(type.struct, scope, index, path)
-    if (type.kind === 'records') return this.records
+    if (type.kind === 'records') return this.records.slice()
     if (type.kind !== 'array') return this.#scalar(type.kind, this.#at(struct, field, type), scope, index)
     const { element } = type
     const naming = this.#namingRule(element, this.#at(struct, field, type))

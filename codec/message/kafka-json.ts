@@ -5,7 +5,7 @@ import { uuidBytes, uuidText } from '../bytes/uuid.ts'
 import { quotedText } from '../bytes/visible-text.ts'
 import type { Layout } from '../layout/layout.ts'
 import { readContent } from '../layout/read-value.ts'
-import { resolveMessage } from '../schema/resolve.ts'
+import { copyDefault, resolveMessage } from '../schema/resolve.ts'
 import type { MessageSchema, ResolvedField, ResolvedStruct, ResolvedType, Value } from '../schema/types.ts'
 import { isDefault } from './equal.ts'
 import { parseExactJson } from './exact-json.ts'
@@ -55,7 +55,7 @@ export function fromKafkaJson(schema: MessageSchema, version: number, json: unkn
 
 /** One element of an array. Fields that are left out get their defaults. Throws EncodeError. */
 export const elementFromKafkaJson = (type: ResolvedType, json: unknown, path: string): Value =>
-  readType(type, json, path, (field) => field.default)
+  readType(type, json, path, copyDefault)
 
 function writeStruct(struct: ResolvedStruct, value: Value, path: string): JsonObject {
   if (!isObject(value)) throw new EncodeError(path, `a struct ${struct.name}`, describe(value))
@@ -118,7 +118,7 @@ function readStruct(struct: ResolvedStruct, json: unknown, path: string, missing
 }
 
 function absent(field: ResolvedField, path: string): Value {
-  if (field.tag >= 0 || field.schema.ignorable) return field.default
+  if (field.tag >= 0 || field.schema.ignorable) return copyDefault(field)
   if (field.type.kind === 'records') return field.nullable ? null : new Uint8Array(0)
   throw new EncodeError(path, expectation(field), 'nothing')
 }

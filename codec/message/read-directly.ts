@@ -4,6 +4,7 @@
  */
 import { utf8Decode } from '../bytes/utf8.ts'
 import { uuidText } from '../bytes/uuid.ts'
+import { copyDefault } from '../schema/resolve.ts'
 import type { ResolvedField, ResolvedStruct, ResolvedType, Value } from '../schema/types.ts'
 
 type Read = (input: DirectReader) => Value
@@ -119,7 +120,7 @@ function tagsReader({ tagged }: ResolvedStruct): (input: DirectReader, values: R
       values[field.key] = field.read(input)
       if (input.at !== end) throw UNUSUAL
     }
-    for (const field of tagged) if (!(field.key in values)) values[field.key] = field.default
+    for (const field of tagged) if (!(field.key in values)) values[field.key] = copyDefault(field)
   }
 }
 

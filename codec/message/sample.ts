@@ -1,4 +1,5 @@
 /** Ready-made values of any message: the smallest legal instance, Kafka's defaults, and nulls. */
+import { copyDefault, structDefaults } from '../schema/resolve.ts'
 import type {
   ResolvedField,
   ResolvedMessage,
@@ -22,7 +23,7 @@ export type Fullness = 'example' | 'populated'
  * because this layer does not know batches.
  */
 export function plainSample(message: ResolvedMessage, kind: PlainSampleKind, emptyBatch: Uint8Array): StructValue {
-  return kind === 'defaults' ? defaultStruct(message) : plainStruct(message, kind === 'nulls', emptyBatch)
+  return kind === 'defaults' ? structDefaults(message) : plainStruct(message, kind === 'nulls', emptyBatch)
 }
 
 function plainStruct(struct: ResolvedStruct, nulls: boolean, records: Uint8Array): StructValue {
@@ -31,14 +32,14 @@ function plainStruct(struct: ResolvedStruct, nulls: boolean, records: Uint8Array
     const isNull = field.nullable && (nulls || (field.type.kind === 'struct' && field.default === null))
     value[field.key] = isNull ? null : plainType(field.type, nulls, records)
   }
-  for (const field of struct.tagged) value[field.key] = nulls ? nullTagged(field, records) : field.default
+  for (const field of struct.tagged) value[field.key] = nulls ? nullTagged(field, records) : copyDefault(field)
   return value
 }
 
 /** A tagged field that cannot be null keeps its default, except a struct: its fields are treated like plain fields. */
 function nullTagged(field: ResolvedField, records: Uint8Array): Value {
   if (field.nullable) return null
-  return field.type.kind === 'struct' ? plainStruct(field.type.struct, true, records) : field.default
+  return field.type.kind === 'struct' ? plainStruct(field.type.struct, true, records) : copyDefault(field)
 }
 
 function plainType(type: ResolvedType, nulls: boolean, records: Uint8Array): Value {
@@ -60,7 +61,7 @@ function zero(type: Exclude<ResolvedType, { kind: 'struct' | 'array' }>, records
     case 'bytes':
       return new Uint8Array(0)
     case 'records':
-      return records
+      return records.slice()
     default:
       return 0
   }
@@ -68,12 +69,8 @@ function zero(type: Exclude<ResolvedType, { kind: 'struct' | 'array' }>, records
 
 /** Kafka's defaults, but null for bytes that can be: empty bytes are not a value of any nested format. */
 export const emptyStruct = (struct: ResolvedStruct): StructValue => ({
-  ...defaultStruct(struct),
+  ...structDefaults(struct),
   ...Object.fromEntries(
     struct.fields.filter(({ type, nullable }) => type.kind === 'bytes' && nullable).map(({ key }) => [key, null]),
   ),
 })
-
-function defaultStruct(struct: ResolvedStruct): StructValue {
-  return Object.fromEntries([...struct.fields, ...struct.tagged].map((field) => [field.key, field.default]))
-}

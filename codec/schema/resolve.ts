@@ -152,6 +152,16 @@ export function zeroOf(type: ResolvedType): Value {
 }
 
 /** A struct with every field at its default. */
-function structDefaults(struct: ResolvedStruct): StructValue {
-  return Object.fromEntries([...struct.fields, ...struct.tagged].map((field) => [field.key, field.default]))
+export function structDefaults({ fields, tagged }: ResolvedStruct): StructValue {
+  const values: Record<string, Value> = {}
+  for (const field of fields) values[field.key] = copyDefault(field)
+  for (const field of tagged) values[field.key] = copyDefault(field)
+  return values
 }
+
+/**
+ * A field's default for a value that is handed out. Its owner may change a struct or an array, so each gets its own. The
+ * schema language gives those no other default than their zero.
+ */
+export const copyDefault = ({ default: value, type }: ResolvedField): Value =>
+  typeof value === 'object' && value !== null ? zeroOf(type) : value
