@@ -255,3 +255,12 @@ describe('a bearer token', () => {
     expect([other.requests, notes]).toEqual([[], expect.stringContaining('redirects are not followed')])
   })
 })
+
+it.each(['ada@', ':made-up-77@', 'ada:made-up-77@'])('refuses %s in the URL, and asks nothing', async (login) => {
+  const { url, requests } = await startRegistry(() => 404)
+  const input = await produce('orders', withId(1))
+  const { status, notes } = await runWith(['records', '--registry', url.replace('//', `//${login}`)], input, { env })
+  expect([status, requests]).toEqual([2, []])
+  expect(notes).toContain('takes no credentials')
+  expect(notes).not.toContain('made-up-77')
+})

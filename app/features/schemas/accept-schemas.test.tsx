@@ -92,6 +92,14 @@ it('keeps two folders of the same name apart', async () => {
   expect(resolve()).toMatchObject({ text: '{"net":100,"tax":19}', match: 'id' })
 })
 
+it('keeps the earlier ids where only ids.json is replaced', async () => {
+  await open()
+  await drop({ 'schemas/ids.json': '{"12":"value.avsc"}', 'schemas/value.avsc': PRICE })
+  await drop({ 'schemas/ids.json': '{"11":"value.avsc"}', 'schemas/value.avsc': PRICE })
+  expect(names()).toContain('earlier/schemas/ids.json')
+  expect(resolve()).toMatchObject({ text: '{"net":100,"tax":19}', match: 'id' })
+})
+
 it.each([
   ['price.avsc', CLICK],
   ['12.avsc', '{"type":'],

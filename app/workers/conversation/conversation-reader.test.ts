@@ -5,7 +5,13 @@ import { describe, expect, it } from 'vitest'
 import { COUNTED_TERMS, FrameList, readConversation } from '../../../codec/index.ts'
 import { chunksOf } from '../../../codec/testdata/traffic/found-frames.ts'
 import { ConversationReader } from './conversation-reader.ts'
-import { MINIMAP_MARKS, type ConversationReply, type ConversationRow, type ConversationState } from './types.ts'
+import {
+  MINIMAP_MARKS,
+  type ConversationReply,
+  type ConversationRow,
+  type ConversationState,
+  type OverviewData,
+} from './types.ts'
 import { openRecording } from '../../../codec/testdata/saved-parts.ts'
 
 const bytesOf = (name: string): Uint8Array<ArrayBuffer> =>
@@ -17,9 +23,11 @@ class Page {
   readonly states: ConversationState[] = []
   rows: readonly ConversationRow[] = []
   map = new Uint8Array()
+  overview: OverviewData | undefined
   readonly reader = new ConversationReader((reply: ConversationReply) => {
     if ('state' in reply) this.states.push(reply.state)
     else if ('rows' in reply) this.rows = reply.rows
+    else if ('overview' in reply) this.overview = reply.overview
     else if ('map' in reply) this.map = Uint8Array.from(reply.map)
   })
 
@@ -257,4 +265,16 @@ it('saves all matches of a search that is still running, or nothing if its filte
   await expect(overtaken).rejects.toThrow('the filter changed')
   reader.filter('"no such text"')
   await expect(reader.export('pcapng')).rejects.toThrow('the list is empty')
+})
+
+it('draws a timeline only for input with times', async () => {
+  const timelineOf = async (file: File) => {
+    const page = await opened(file)
+    page.reader.watchOverview(true)
+    await expect.poll(() => page.overview?.isFinal, { timeout: 60_000 }).toBe(true)
+    return page.overview!.timeline
+  }
+  const frames = ['0000000b0012000000000007000163', '0000001000000007000000000001001200000004']
+  expect(await timelineOf(new File([frames.join('\n')], 'frames.txt'))).toBeUndefined()
+  expect(await timelineOf(fileOf('kcat-group-sll.pcap'))).toBeDefined()
 })

@@ -40,6 +40,12 @@ describe.each(['frames', 'decode'])('encode with the JSON of %s', (command) => {
   })
 })
 
+it('applies the edited version of a line that has problems', async () => {
+  const line = JSON.parse(await list('frames', V0)) as object
+  const json = JSON.stringify({ ...line, version: 1, problems: ['The group is not known.'] })
+  expect((await encode(json)).out).toBe(`${V0.replace('000c0000', '000c0001')}\n`)
+})
+
 it('converts a listed response with its edited request', async () => {
   const json = (await list('frames', V0, RESPONSE_V0)).replaceAll('"version":0', '"version":3')
   expect((await encode(json)).out).toBe(`${V3}\n${RESPONSE_V3}\n`)

@@ -233,3 +233,16 @@ it('blames no commit for STALE_MEMBER_EPOCH in OffsetFetch', () => {
     link.call(100 * i, 'OffsetFetch v9', { groups: [{ groupId: 'g' }] }, { groups: [{ groupId: 'g', errorCode: 113 }] })
   expect(scene.summary().findings[0]!.advice).toMatch(/^Usual cause: the member got a new epoch/)
 })
+
+it.each<[string, boolean, (link: Link, ms: number) => unknown, string]>([
+  ['the lookups of a misrouted client', true, (link, ms) => link.call(ms, 'Metadata v9', ASK, metadata(1)), 'effect'],
+  ['no habit of a misrouted client', true, (link, ms) => commit(link, ms, ms), 'warning'],
+  ['no lookups of another client', false, (link, ms) => link.call(ms, 'Metadata v9', ASK, metadata(1)), 'warning'],
+])('a shared address explains %s', (_, isMisrouted, send, expected) => {
+  const scene = new Scene()
+  const link = scene.connect()
+  link.call(0, 'Metadata v9', {}, { brokers: [1, 2].map((nodeId) => ({ nodeId, host: '10.0.0.1', port: 9092 })) })
+  if (isMisrouted) link.call(10, 'Produce v9', produce(ten), produced(-1, 6))
+  storm(100, (ms) => send(link, ms))
+  expect(scene.findings()).toContain(`${expected} request-storm`)
+})
