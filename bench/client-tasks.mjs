@@ -62,6 +62,14 @@ export const TASKS = {
     prepare: encodingMetadata(sampleMetadata),
   },
   encodeSmall: { what: 'Metadata with one partition to bytes', prepare: encodingMetadata(smallMetadata) },
+  encodeRequest: {
+    what: 'A whole Metadata request for one topic to bytes',
+    minSpeedups: { kafkajs: 2, platformatic: 1.3 },
+    prepare: ({ encodeRequest }, version) => ({
+      run: () => encodeRequest({ correlationId: 7, clientId: 'shop-1', topic: 'orders' }, version),
+      digest: hashOf,
+    }),
+  },
   decodeSmall: {
     what: 'Metadata with one partition to objects',
     minSpeedups: { kafkajs: 1.2, platformatic: 1.1 },

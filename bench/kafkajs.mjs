@@ -11,6 +11,8 @@ const decodeRecordBatch = require('kafkajs/src/protocol/recordBatch/v0/decoder')
 const Record = require('kafkajs/src/protocol/recordBatch/record/v0')
 const { RecordBatch } = require('kafkajs/src/protocol/recordBatch/v0')
 const metadata = require('kafkajs/src/protocol/requests/metadata/v6/response')
+const metadataRequest = require('kafkajs/src/protocol/requests/metadata/v6/request')
+const createRequest = require('kafkajs/src/protocol/request')
 
 /** @returns {Promise<object>} the batch with all its records */
 export const decodeBatch = (bytes) => decodeRecordBatch(new Decoder(bytes))
@@ -66,6 +68,12 @@ export function encodeMetadata(value) {
     .writeString(value.clusterId)
     .writeInt32(value.controllerId)
     .writeArray(value.topics.map(topic), 'object').buffer
+}
+
+/** What its connection does to send a Metadata request v6. @returns {Promise<Buffer>} */
+export async function encodeRequest({ correlationId, clientId, topic }) {
+  const request = metadataRequest({ topics: [topic], allowAutoTopicCreation: true })
+  return (await createRequest({ correlationId, clientId, request })).buffer
 }
 
 /** Checksum of a decoded batch. */

@@ -34,6 +34,7 @@ const GROUPS = [
   'compare',
   'captures',
   'mix',
+  'segments',
   'model',
   'tls',
   'values',

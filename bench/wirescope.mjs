@@ -2,6 +2,7 @@
 import {
   decodeMessage,
   decodeRecords,
+  encodeFrame,
   encodeMessage,
   encodeRecords,
   getMessage,
@@ -56,6 +57,16 @@ export const encodeBatch = (records) => encodeRecords([batchOf(records)])
 
 /** @returns {Uint8Array} */
 export const encodeMetadata = (value, version) => encodeMessage(response, version, value)
+
+/** @returns {Uint8Array} a Metadata request with its size and header */
+export const encodeRequest = ({ correlationId, clientId, topic }, version) =>
+  encodeFrame({
+    side: 'request',
+    apiKey: 3,
+    version,
+    header: { correlationId, clientId },
+    body: { topics: [{ name: topic }], allowAutoTopicCreation: true },
+  })
 
 const pairsOf = (headers) => headers.map(({ key, value }) => [Buffer.from(key), value])
 

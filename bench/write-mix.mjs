@@ -7,6 +7,7 @@
 import { execFileSync } from 'node:child_process'
 import { closeSync, openSync, writeSync } from 'node:fs'
 import { crc32c, encodeFrame, encodeRecords, FrameList, PcapngWriter } from './build.mjs'
+import { inSegments } from './packets.mjs'
 
 /** A text that few values contain. */
 export const RARE_TEXT = 'chargeback-review'
@@ -84,14 +85,15 @@ function makeExchanges(records, baseOffset) {
 /**
  * Each exchange has its own correlation id.
  *
- * @param {string} file @param {number} size in bytes
+ * @param {string} file @param {number} size of the frames, in bytes @param {number} [payload] of a packet, at most
  * @returns {Promise<number[]>} the correlation ids of the exchanges that contain `RARE_TEXT`
  */
-export async function writeMix(file, size) {
+export async function writeMix(file, size, payload = Infinity) {
   const [random, list, writer, output] = [seededRandom(), new FrameList(), new PcapngWriter(), openSync(file, 'w')]
   const connections = [list.connect(), list.connect()]
   const rare = []
-  let [written, time] = [writeSync(output, writer.head), 1.79e15]
+  writeSync(output, writer.head)
+  let [written, time] = [0, 1.79e15]
   for (let index = 0, offset = 0; written < size; index++) {
     const records = []
     for (let left = BATCH_SIZES[random(BATCH_SIZES.length)]; left > 0; left -= records.at(-1).value.length)
@@ -104,7 +106,10 @@ export async function writeMix(file, size) {
       if (isRare) rare.push(correlationId)
       for (const [side, body] of Object.entries(bodies)) {
         const frame = encodeFrame({ side, apiKey, version, header: { correlationId }, body })
-        written += writeSync(output, writer.frame(connections[i], side === 'response', (time += 500), frame))
+        written += frame.length
+        time += 500
+        for (const segment of inSegments(frame, payload))
+          writeSync(output, writer.frame(connections[i], side === 'response', time, segment))
       }
     }
     offset += records.length

@@ -1,4 +1,4 @@
-/** How much longer `wirescope summary` takes for ten times the files, or ten times the members of a group. */
+/** How much longer a command takes for ten times the files, the members of a group, or its rebalances. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -60,10 +60,23 @@ function listConsumerSteps() {
   ]
 }
 
-/** @param {(count: number) => Step[]} listSteps @returns {(path: string, count: number) => void} */
-const writeGroup = (listSteps) => (path, count) => {
+/** One member that always joins anew, without its id, as before JoinGroup v4. @param {number} count @returns {Step[]} */
+const listRebalances = (count) =>
+  Array.from({ length: count }, (_, i) => [
+    () => [
+      'JoinGroup',
+      3,
+      { memberId: '', protocolType: 'consumer' },
+      { memberId: 'm0', leader: 'm0', generationId: i + 1 },
+    ],
+    () => ['SyncGroup', 3, { generationId: i + 1 }, {}],
+    () => ['Heartbeat', 3, { generationId: i + 1 }, { errorCode: 27 }],
+  ]).flat()
+
+/** @param {(count: number) => Step[]} listSteps @param {number} [members] @returns {(path: string, count: number) => void} */
+const writeGroup = (listSteps, members) => (path, count) => {
   const [list, writer] = [new FrameList(), new PcapngWriter()]
-  const connections = Array.from({ length: count }, () => list.connect())
+  const connections = Array.from({ length: members ?? count }, () => list.connect())
   const blocks = [writer.head]
   for (const [correlationId, step] of listSteps(count).entries())
     for (const side of ['request', 'response'])
@@ -83,21 +96,22 @@ const INPUTS = [
   ['segments without their folder', 1200, writeSegments(() => '')],
   ['members of a classic group', 500, writeGroup(listClassicSteps)],
   ['members of a consumer group', 500, writeGroup(listConsumerSteps)],
+  ['rebalances', 3000, writeGroup(listRebalances, 1), 'frames --format mermaid'],
 ]
 
 export async function rows() {
   const folder = mkdtempSync(join(tmpdir(), 'wirescope-bench-'))
   try {
     const measured = []
-    for (const [items, count, write] of INPUTS) {
+    for (const [items, count, write, command = 'summary'] of INPUTS) {
       const times = []
       for (const size of [count, 10 * count]) {
         const path = join(folder, `${size} ${items}`)
         await write(path, size)
-        const { userCPUTime, systemCPUTime } = measureUsage(['summary', path])
+        const { userCPUTime, systemCPUTime } = measureUsage([...command.split(' '), path])
         times.push(userCPUTime + systemCPUTime)
       }
-      const what = `wirescope summary, ${10 * count} ${items}`
+      const what = `wirescope ${command}, ${10 * count} ${items}`
       measured.push({ what, against: String(count), value: times[1] / times[0], unit: 'times as long', goal: 12 })
     }
     return measured

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { CLI } from '../build.mjs'
 import { meanUsage, compareWithTshark, isInstalled } from '../commands.mjs'
+import { PACKETS } from '../packets.mjs'
 import { RARE_TEXT, writeMix } from '../write-mix.mjs'
 
 const SIZE = 52e6
@@ -18,16 +19,9 @@ export async function rows() {
   const folder = mkdtempSync(join(tmpdir(), 'wirescope-bench-'))
   try {
     const file = join(folder, 'mix.pcapng')
-    const expected = await writeMix(file, SIZE)
     return [
-      ...compareWithTshark(file, {
-        input: `value: search in ${INPUT}`,
-        options: FILTER,
-        tsharkFilter: TSHARK_FILTER,
-        tsharkOptions: TSHARK_OPTIONS,
-        check: (tshark) => checkMatches(file, tshark, expected),
-        goal: 0.65,
-      }),
+      ...(await measureSearch(join(folder, 'segments.pcapng'), PACKETS.ethernet)),
+      ...(await measureSearch(file, PACKETS.loopback)),
       ...['records', 'summary', 'frames'].map((command) => ({
         what: `wirescope ${command}, ${INPUT}`,
         value: meanUsage([command, file]).seconds,
@@ -38,6 +32,19 @@ export async function rows() {
   } finally {
     rmSync(folder, { recursive: true })
   }
+}
+
+/** @param {string} file @param {{ name: string, payload: number }} packets */
+async function measureSearch(file, { name, payload }) {
+  const expected = await writeMix(file, SIZE, payload)
+  return compareWithTshark(file, {
+    input: `value: search in ${INPUT}, ${name}`,
+    options: FILTER,
+    tsharkFilter: TSHARK_FILTER,
+    tsharkOptions: TSHARK_OPTIONS,
+    check: (tshark) => checkMatches(file, tshark, expected),
+    goal: 0.65,
+  })
 }
 
 /** Both programs must find exactly the exchanges that hold the text. @param {string} file @param {string[]} tshark @param {number[]} expected */

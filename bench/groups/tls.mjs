@@ -1,4 +1,4 @@
-/** Lists TLS 1.3 traffic with the CLI and with tshark: small frames, and full batches at two sizes, to show the start's share. Needs openssl. */
+/** Lists TLS 1.3 traffic with the CLI and with tshark: small frames, and full batches in two sizes of file and of packet. Needs openssl. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { createCipheriv, createDecipheriv, createSecretKey } from 'node:crypto'
 import { appendFileSync, closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs'
@@ -8,6 +8,7 @@ import { createServer } from 'node:tls'
 import { sendOverTls } from '../../codec/testdata/traffic/tls-pair.mjs'
 import { CLI, encodeFrame, encodeRecords, FrameList, PcapngWriter } from '../build.mjs'
 import { compareWithTshark, measureUsage } from '../commands.mjs'
+import { inSegments, PACKETS } from '../packets.mjs'
 
 const FRAMES_PER_CONNECTION = 2000
 const CERTIFICATE = 'req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout -'
@@ -15,19 +16,20 @@ const CERTIFICATE = 'req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyo
 export async function rows() {
   const folder = mkdtempSync(join(tmpdir(), 'wirescope-bench-'))
   try {
-    return [
-      ...(await measure(join(folder, 'batches'), 100e6, '16 kB batches', await produceBatch(100))),
-      ...(await measure(join(folder, 'more-batches'), 500e6, '16 kB batches', await produceBatch(100))),
-      ...(await measure(join(folder, 'small'), 100e6, 'small frames', await produceBatch(1))),
-    ]
+    const [file, batches] = [join(folder, 'tls.pcapng'), await produceBatch(100)]
+    const measured = []
+    for (const size of [100e6, 500e6])
+      for (const { name, payload } of Object.values(PACKETS))
+        measured.push(...(await measure(file, size, `16 kB batches, ${name}`, batches, payload)))
+    return [...measured, ...(await measure(file, 100e6, 'small frames', await produceBatch(1), Infinity))]
   } finally {
     rmSync(folder, { recursive: true })
   }
 }
 
-async function measure(file, size, name, frames) {
+async function measure(file, size, name, frames, payload) {
   const keyLog = `${file}.keylog`
-  const requests = await writeEncrypted(file, size, keyLog, frames)
+  const requests = await writeEncrypted(file, size, keyLog, frames, payload)
   const options = ['--keylog', keyLog]
   const listed = execFileSync(process.execPath, [CLI, 'frames', file, ...options], {
     encoding: 'utf8',
@@ -54,11 +56,13 @@ function countDissected([tshark, ...args]) {
 }
 
 /** Repeats pairs of request and response, and returns their number. */
-async function writeEncrypted(file, size, keyLog, frames) {
+async function writeEncrypted(file, size, keyLog, frames, payload) {
+  rmSync(keyLog, { force: true })
   const pem = execFileSync('openssl', CERTIFICATE.split(' '), { stdio: 'pipe' })
   const server = createServer({ key: pem, cert: pem })
   const [list, writer, output] = [new FrameList(), new PcapngWriter(), openSync(file, 'w')]
-  let [written, time, sent] = [writeSync(output, writer.head), Date.now() * 1000, 0]
+  writeSync(output, writer.head)
+  let [written, time, sent] = [0, Date.now() * 1000, 0]
   function* repeat() {
     for (let i = 0; i < FRAMES_PER_CONNECTION && (written < size || i % 2 === 1); i++) {
       const frame = frames[sent++ % frames.length]
@@ -70,7 +74,10 @@ async function writeEncrypted(file, size, keyLog, frames) {
   while (written < size) {
     const connection = list.connect()
     const result = await sendOverTls(server, { ca: pem }, repeat(), (isResponse, bytes) => {
-      written += writeSync(output, writer.frame(connection, isResponse, (time += 100), bytes))
+      written += bytes.length
+      time += 100
+      for (const segment of inSegments(bytes, payload))
+        writeSync(output, writer.frame(connection, isResponse, time, segment))
     })
     appendFileSync(keyLog, result.keyLog)
   }
