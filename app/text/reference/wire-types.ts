@@ -6,6 +6,8 @@ export interface WireType {
   /** What the calculator converts: a type of the schema language, a varint, `length` or `tags`. */
   readonly type?: string
   readonly example?: string
+  /** Other names, which the search finds. */
+  readonly aliases?: readonly string[]
   readonly isCompact?: boolean
   readonly isNullable?: boolean
 }
@@ -35,19 +37,27 @@ export const WIRE_TYPES: readonly WireType[] = [
   {
     name: 'BOOLEAN',
     type: 'bool',
+    aliases: ['bool'],
     example: 'true',
     about: 'One byte: 00 for false, 01 for true. Decoders take any other value as true.',
   },
   integer('INT8', 8, '-1'),
   integer('INT16', 16, '18'),
-  integer('INT32', 32, '30000'),
+  { ...integer('INT32', 32, '30000'), aliases: ['int', 'integer'] },
   integer('INT64', 64, '1700000000000'),
   integer('UINT16', 16, '9092'),
-  integer('UINT32', 32, '3735928559'),
-  { name: 'FLOAT64', type: 'float64', example: '0.5', about: 'An IEEE 754 double in 8 bytes, big-endian.' },
+  { ...integer('UINT32', 32, '3735928559'), aliases: ['unsigned integer'] },
+  {
+    name: 'FLOAT64',
+    type: 'float64',
+    aliases: ['float', 'double', 'floating point'],
+    example: '0.5',
+    about: 'An IEEE 754 double in 8 bytes, big-endian.',
+  },
   {
     name: 'UUID',
     type: 'uuid',
+    aliases: ['guid'],
     example: 'Ej5FZ-ibEtOkVkJmFBdAAA',
     about:
       'An ID of 16 bytes, such as a topic id (KIP-516). All zeros means that there is no ID. Kafka prints a UUID as 22 base64url characters. The calculator also takes the form with dashes.',
@@ -55,6 +65,7 @@ export const WIRE_TYPES: readonly WireType[] = [
   {
     name: 'UNSIGNED_VARINT',
     type: 'uvarint',
+    aliases: ['uvarint', 'leb128'],
     example: '300',
     about:
       'A number of up to 32 bits, written in 1 to 5 bytes. Each byte holds 7 bits, least significant group first. A byte’s top bit, the continuation bit, is 1 if another byte follows.',
@@ -62,6 +73,7 @@ export const WIRE_TYPES: readonly WireType[] = [
   {
     name: 'VARINT',
     type: 'varint',
+    aliases: ['zigzag'],
     example: '-65',
     about:
       'A signed 32-bit integer, used inside records. Zigzag maps 0, -1, 1, -2 to 0, 1, 2, 3, and the result is written as an UNSIGNED_VARINT.',
