@@ -67,7 +67,8 @@ export function useReportLines(frames: readonly JudgedFrame[], { current, isBoth
         const report = index === 0 ? first : last
         if (!report || (!isBoth && index !== current)) return frame
         const unusual = nameUnusual(report)
-        const hasLabel = showsLabels && frame.isGuess !== true && (isBoth || frame.verdict === WELL_FORMED)
+        const isWarning = frame.verdict.level === 'warning'
+        const hasLabel = showsLabels && frame.isGuess !== true && (isBoth || frame.verdict === WELL_FORMED || isWarning)
         if (!unusual && !hasLabel) return frame
         const verdict = unusual ? withReport(frame, report, isBoth) : frame.verdict
         const line = (
@@ -80,7 +81,7 @@ export function useReportLines(frames: readonly JudgedFrame[], { current, isBoth
             />
           </Suspense>
         )
-        if (!isBoth) return verdict.level === 'ok' ? { ...frame, verdict, report: line } : frame
+        if (!isBoth) return verdict.level === 'ok' || showsLabels ? { ...frame, verdict, report: line } : frame
         const heading = (
           <>
             {frame.heading}
