@@ -26,11 +26,12 @@ import {
   type StripOptions,
 } from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
-import { ListAnalysis, MAX_PREVIEWS } from './list-analysis.ts'
+import { ListAnalysis } from './list-analysis.ts'
 import { exportFrames, selectDuring } from './export-frames.ts'
 import { FileLoader } from './file-loader.ts'
 import { LiveLoader, type TapEndpoint } from './live-loader.ts'
 import { BatchRows } from './log/batch-rows.ts'
+import { RequestLabels } from './request-labels.ts'
 import { OverviewRun } from './overview-run.ts'
 import { Participants } from './participants.ts'
 import { readExchange } from './read-exchange.ts'
@@ -38,7 +39,7 @@ import type { Loader, LoaderContext } from './loader.ts'
 import { RecordList } from './record-list.ts'
 import { SequenceRun } from './sequence-run.ts'
 import { ShownList } from './shown-list.ts'
-import { nextAfter, pause } from './time-slices.ts'
+import { nextAfter } from './time-slices.ts'
 import type {
   ConversationReply,
   ConversationState,
@@ -48,6 +49,7 @@ import type {
   ReadExchange,
   SentRows,
 } from './types.ts'
+import { ViewReader } from './view-reader.ts'
 import { VisibleRows } from './visible-rows.ts'
 import { describeReadError, describeSkipped } from './stored-inputs.ts'
 
@@ -63,10 +65,12 @@ export class ConversationReader {
   readonly #stored = new StoredConversation()
   readonly #analysis = new ListAnalysis(this.#stored)
   readonly #batches = new BatchRows(this.#stored, this.#analysis)
-  readonly #visible = new VisibleRows(this.#analysis, this.#batches)
+  readonly #labels = new RequestLabels(this.#stored, this.#analysis)
+  readonly #visible = new VisibleRows(this.#analysis, this.#batches, this.#labels)
   readonly #participants = new Participants(this.#analysis.inspection)
   readonly #overview: OverviewRun
   readonly #shown: ShownList
+  readonly #viewReader: ViewReader
   readonly #parts: LoaderContext
   readonly #remarks: string[] = []
   #loader: Loader | undefined
@@ -80,7 +84,6 @@ export class ConversationReader {
   /** The progress of the filter at the last report. */
   #reportedStep = 0
   #progressTimer: ReturnType<typeof setTimeout> | undefined
-  #isReadingVisible = false
   /** How many topic ids had been named late when the filter started. */
   #lateNames = 0
   #minimapLines = 0
@@ -104,6 +107,8 @@ export class ConversationReader {
       },
       onFiltered: () => progress(true),
     })
+    const sendRows = (): void => emit(this.#sentRows())
+    this.#viewReader = new ViewReader(this.#analysis, this.#shown, this.#visible, sendRows, this.#failed)
     const isFinal = (): boolean => ['done', 'stopped'].includes(this.#phase) && !this.#shown.isFiltering
     this.#overview = new OverviewRun(
       this.#analysis.inspection,
@@ -171,6 +176,7 @@ export class ConversationReader {
   /** Shows only exchanges that match. */
   filter(text: string): void {
     this.#lateNames = this.#analysis.topics.namedLate.size
+    if (text !== this.#shown.filter.text) this.#viewReader.postponeLabels()
     this.#shown.setFilter(text)
     this.records.restart(this.#shown.filter)
     this.#overview.update(true)
@@ -191,7 +197,7 @@ export class ConversationReader {
     this.#loadingSources = undefined
     this.#analysis.records.schemas = schemas
     this.#batches.clear()
-    void this.#readVisible()
+    void this.#viewReader.run()
     if (this.#shown.filter.terms.length > 0) this.filter(this.#shown.filter.text)
     else this.records.update()
   }
@@ -215,7 +221,7 @@ export class ConversationReader {
   setView(from: number, to: number, isEnd = false): void {
     this.#shown.view = { from, to, isEnd }
     this.#emit(this.#sentRows())
-    void this.#readVisible()
+    void this.#viewReader.run()
   }
 
   /** Sets the height of the minimap in lines. It is sent now, and whenever it changes. */
@@ -319,7 +325,7 @@ export class ConversationReader {
     this.#wake()
     this.#more = this.#newMore()
     this.#emit({ state: this.#state(), ...this.#sentRows() })
-    void this.#readVisible()
+    void this.#viewReader.run()
     this.#overview.update()
     this.sequence.update()
     this.records.update()
@@ -373,32 +379,5 @@ export class ConversationReader {
     const start = performance.now()
     this.#emit({ map: this.#visible.map(this.#shown.rows, this.#minimapLines) })
     this.#nextMinimap = nextAfter(start)
-  }
-
-  /** Reads the contents of the rows in view, and sends those rows again. */
-  async #readVisible(): Promise<void> {
-    if (this.#isReadingVisible) return
-    this.#isReadingVisible = true
-    try {
-      for (let wanted = this.#unreadInView(); wanted.length > 0; wanted = this.#unreadInView()) {
-        const { view } = this.#shown
-        // While the user scrolls, the view changes again before its rows are read.
-        await pause()
-        if (view.from !== this.#shown.view.from) continue
-        await (this.#analysis.log.isLog ? this.#batches.read(wanted) : this.#analysis.readAhead(wanted))
-        this.#emit(this.#sentRows())
-      }
-    } catch (error) {
-      this.#failed(error)
-    }
-    this.#isReadingVisible = false
-  }
-
-  /** Exchanges in view that were not read yet; no more than the cache holds. */
-  #unreadInView(): readonly number[] {
-    const { rows, view } = this.#shown
-    if (this.#analysis.log.isLog) return this.#batches.listUnread(rows, view)
-    const to = Math.min(view.to, view.from + MAX_PREVIEWS)
-    return rows.firstFrames(view.from, to).filter((first) => !this.#analysis.hasFacts(first))
   }
 }

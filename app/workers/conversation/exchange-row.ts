@@ -44,8 +44,8 @@ const NOTE_MARKS: Readonly<Partial<Record<NoteKind, string>>> = {
   transaction: 'open transaction',
 }
 
-/** Builds an exchange's row from the frame list and from the facts that are known so far. */
-export function exchangeRow(exchange: Exchange, inspection: Inspection): ExchangeRow {
+/** Builds an exchange's row from the frame list and from the facts that are known so far. `label` is that of its request. */
+export function exchangeRow(exchange: Exchange, inspection: Inspection, label: string): ExchangeRow {
   const { list, request, response } = exchange
   const frame = request >= 0 ? request : response
   const facts = exchange.facts()
@@ -70,6 +70,7 @@ export function exchangeRow(exchange: Exchange, inspection: Inspection): Exchang
     version: kind === 'message' ? list.version(frame) : -1,
     // The reason of a LeaveGroup is shown as a mark instead.
     about: aboutOf(facts, apiKey !== API.LeaveGroup, inspection.notes.topicName),
+    summary: apiKey === API.LeaveGroup ? undefined : summaryOf(label, facts, inspection.notes.topicName),
     errors,
     isUsual: errors.length > 0 && errors.every(({ code }) => isRoutineError(apiKey, code)),
     notes: notesOf(exchange).concat(
@@ -99,6 +100,20 @@ function aboutOf(facts: readonly FrameFacts[], hasReasons: boolean, topicName: (
   ]
     .filter((part) => part !== '')
     .join(' · ')
+}
+
+/** The label, and then what the facts add to it. Undefined without a label. */
+function summaryOf(label: string, facts: readonly FrameFacts[], topicName: (id: string) => string): string | undefined {
+  if (label === '') return undefined
+  const words = new Set(label.split(/[\s,;]+/).flatMap((word) => [word, word.replace(/-\d+$/, '')]))
+  const others = facts.map((one, i): FrameFacts => ({
+    ...one,
+    topics: one.topics.filter((topic) => !words.has(topicName(topic))),
+    groups: one.groups.filter((group) => !words.has(group)),
+    // The label of a request counts its records.
+    ...(i === 0 && words.has(one.records === 1 ? 'record' : 'records') && { records: 0 }),
+  }))
+  return [label, aboutOf(others, true, topicName)].filter((part) => part !== '').join(' · ')
 }
 
 /** The notes of an exchange, a sentence each: routine errors, the analysis' notes, and throttling. */

@@ -143,6 +143,8 @@ export interface ExchangeRow {
   readonly version: number
   /** A short summary: the topics or groups, and the records. */
   readonly about: string
+  /** The same with the label of its request, once that has been read. */
+  readonly summary?: string | undefined
   readonly errors: readonly FrameError[]
   /** Notes on the exchange, such as a retry or throttling, a sentence each. */
   readonly notes: readonly string[]

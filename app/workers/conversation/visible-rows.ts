@@ -3,6 +3,7 @@ import { endpointsOf, formatCount, formatDuration } from '../../../codec/index.t
 import type { ListAnalysis } from './list-analysis.ts'
 import { exchangeRow, describeRebalanceRow } from './exchange-row.ts'
 import type { BatchRows } from './log/batch-rows.ts'
+import type { RequestLabels } from './request-labels.ts'
 import { idleBefore, type ListRowKind, type RowList } from './row-list.ts'
 import { MINIMAP_MARKS, type BetweenRow, type ConversationRow, type ExchangeRow } from './types.ts'
 
@@ -17,10 +18,11 @@ export class VisibleRows {
   constructor(
     readonly analysis: ListAnalysis,
     readonly batches: BatchRows,
+    readonly labels: RequestLabels,
   ) {}
 
   exchangeRow(first: number): ExchangeRow {
-    const row = exchangeRow(this.analysis.exchangeAt(first), this.analysis.inspection)
+    const row = exchangeRow(this.analysis.exchangeAt(first), this.analysis.inspection, this.labels.of(first))
     return this.analysis.log.isLog ? { ...row, stored: this.batches.rowOf(first) } : row
   }
 

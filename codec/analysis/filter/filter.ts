@@ -1,7 +1,16 @@
 /** The filter language of page and CLI: `Fetch error latency>100ms (topic:orders || Acks=0) "kettle"`. */
 import { getApi } from '../../catalog/apis.ts'
 import { fieldTerms, isKnownField, type Operator } from './filter-fields.ts'
-import { apiTerm, type FilterTerm, isFilterKey, isProperty, keyedTerm, propertyTerm, word } from './filter-terms.ts'
+import {
+  apiTerm,
+  type FilterTerm,
+  isFilterKey,
+  isProperty,
+  keyedTerm,
+  propertyTerm,
+  word,
+  wordOrEnding,
+} from './filter-terms.ts'
 import type { Exchange } from '../outcome.ts'
 import { containsTerm } from './record-terms.ts'
 
@@ -56,6 +65,7 @@ class Parser {
   constructor(
     readonly text: string,
     readonly ownTerms?: OwnTerms,
+    readonly findsEndings = false,
   ) {}
 
   alternatives(): FilterTerm[] {
@@ -117,7 +127,7 @@ class Parser {
     if (/^and$/i.test(text)) this.hint ??= `"${text}" is searched for in names. All terms have to match without it.`
     const api = getApi(text)
     if (api) return api.apiKey
-    const term = word(text)
+    const term = this.findsEndings ? wordOrEnding(text) : word(text)
     this.hasBareWord ||= typeof term !== 'string' && term.word !== undefined
     return asTerms(term)
   }
@@ -161,8 +171,9 @@ export function parseFilter(text: string): Filter {
   return parseFilterWith(text)
 }
 
-export function parseFilterWith(text: string, ownTerms?: OwnTerms): Filter {
-  const parser = new Parser(text, ownTerms)
+/** With `findsEndings`, `commit` and `abort` also find an EndTxn. Programs' filters keep selecting what they did. */
+export function parseFilterWith(text: string, ownTerms?: OwnTerms, findsEndings?: boolean): Filter {
+  const parser = new Parser(text, ownTerms, findsEndings)
   const terms = parser.alternatives()
   const { problem, hint, hasBareWord } = parser
   const usesTopics = /\btopic\s*[:=!]/i.test(text) || terms.some((term) => term.word !== undefined)

@@ -3,6 +3,7 @@ import { formatNumber } from '../../bytes/quantities.ts'
 import { apiName } from '../../catalog/api-keys.ts'
 import { findElementKey, findTopicRow, nameTopicId } from '../../edit/find-element-key.ts'
 import type { Layout } from '../../layout/layout.ts'
+import { isBroken } from '../../layout/problem.ts'
 import { PARTITION_FIELDS } from '../../schema/identifying-fields.ts'
 import { classifyField } from '../facts/fact-fields.ts'
 import { errorName } from '../facts/frame-facts.ts'
@@ -104,4 +105,14 @@ export function labelFrame(layout: Layout, lacksRecords?: boolean): LabelPart[] 
   const group = name('GroupId')(context)
   const namesGroup = picked.some(({ path }) => path === group[0]?.path)
   return group.length === 0 || namesGroup ? picked : join([group, picked])
+}
+
+/** The label of a request's arrow as text. Empty for a malformed request, whose values can be misread. */
+export function labelRequest(layout: Layout, topicName: PickContext['topicName'], lacksRecords: boolean): string {
+  const { apiKey } = layout.subject
+  if (apiKey === undefined || layout.problems.some(({ severity }) => isBroken(severity))) return ''
+  const context = { ...contextOf(layout, lacksRecords), topicName, isAboveTree: false }
+  return join(picksOf(apiName(apiKey), false).map((pick) => pick(context)))
+    .map((part) => part.text)
+    .join('')
 }

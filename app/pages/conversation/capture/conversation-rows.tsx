@@ -120,8 +120,8 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
         </Phrase>
       </div>
     )
-  const { frame, client, broker, version, about, errors, notes, marks, sizes, outcome } = row
-  const { isUsual } = row
+  const { frame, client, broker, version, errors, notes, marks, sizes, outcome, isUsual } = row
+  const about = row.summary ?? row.about
   const error = FAILURES.includes(outcome) ? OUTCOME_LABELS[outcome] : errors.map(({ name }) => name).join(', ')
   return (
     <div

@@ -1,7 +1,7 @@
 /** The selected exchange: its client and broker, and its frames with their bytes and fields. */
 import { type ReactNode, useCallback, useLayoutEffect, useMemo, useState } from 'react'
 import {
-  API,
+  traitsOf,
   filterForRow,
   findField,
   narrowFilter,
@@ -53,7 +53,8 @@ function findStart(
   field: OpenConversation['field'],
   shown: readonly ShownBytes[],
 ) {
-  const isResponse = field?.isResponse ?? (row.errors.length > 0 || request?.spec.apiKey !== API.Produce)
+  const onlyAcknowledges = row.errors.length === 0 && traitsOf(request?.spec.apiKey ?? -1).isAcknowledged === true
+  const isResponse = field?.isResponse ?? !onlyAcknowledges
   const frame = isResponse ? (response ?? request) : (request ?? response)
   if (!frame) return undefined
   const { document } = shown.at(frame === request ? 0 : -1)!
