@@ -78,7 +78,7 @@ export function ConversationList({ state, onOpen }: TabProps) {
           Broker
         </span>
         <span aria-hidden="true">API</span>
-        <span aria-hidden="true">Topic or group</span>
+        <span aria-hidden="true">Summary</span>
         <span aria-hidden="true" className="exchange-bytes">
           Request
         </span>
