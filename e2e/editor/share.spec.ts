@@ -140,7 +140,7 @@ test('the code of an embed has the height of what it shows', async ({ page }) =>
   for (const part of ['request&at=body.Acks', 'response&at=body.Responses[0]']) {
     await page.setViewportSize({ width: 1280, height: 720 })
     await openApi(page, 'Produce', `?v=9&values=example&side=${part}`)
-    await share(page, 'Embed')
+    await share(page, 'Embed', part.endsWith('Acks') ? 'Acks' : 'Responses[0]')
     const code = await dialog(page).getByRole('textbox', { name: 'Code' }).inputValue()
     const height = Number(/height="(\d+)"/.exec(code)![1])
     await page.setViewportSize({ width: 656, height: 720 })
@@ -206,7 +206,7 @@ test('a small embed has undo, and keeps the explanation and Reset in view', asyn
 })
 
 test('a picture has the chosen look, theme and caption, as SVG and as PNG', async ({ page }) => {
-  await openApi(page, 'ApiVersions', '?v=3&values=example')
+  await openApi(page, 'ApiVersions', '?v=3&values=example&tab=both')
   await share(page, 'Picture', 'Response', '32 bits per row', 'Dark')
   await dialog(page).getByRole('textbox', { name: 'Caption' }).fill('What a broker <can> do')
   const svg = await saved(page, 'Save SVG')
@@ -234,7 +234,7 @@ test('the page and the CLI make the same picture', async ({ page }) => {
   const frame = await hex(page, 'request')
   await share(page, 'Picture', 'Request')
   const { bytes } = await saved(page, 'Save SVG')
-  expect(bytes.toString()).toBe((await runWith(['picture'], frame)).out)
+  expect(bytes.toString()).toBe((await runWith(['picture', '--brackets'], frame)).out)
 })
 
 /** What the embed shows whose code is in the dialog. Closes the dialog. */

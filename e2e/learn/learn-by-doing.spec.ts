@@ -291,7 +291,7 @@ test('exercises are solved by keyboard alone', async ({ page }) => {
 
 test('a teacher previews an embed, copies a slide and presents the frame', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-  await openApi(page, 'Produce', '?v=9&values=example')
+  await openApi(page, 'Produce', '?v=9&values=example&tab=both')
   const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter')
   for (const name of ['Share', 'Embed']) await press(name)
   const preview = page.getByRole('region', { name: 'Preview' })
