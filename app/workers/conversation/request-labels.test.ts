@@ -23,7 +23,9 @@ const endTxn = (id: number, committed: boolean): string[] =>
 
 async function open(lines: readonly string[]) {
   let rows: readonly ConversationRow[] = []
-  const reader = new ConversationReader((reply) => void ('rows' in reply && (rows = reply.rows)))
+  const reader = new ConversationReader((reply) => {
+    if ('rows' in reply) rows = reply.rows
+  })
   await reader.open([new File([lines.join('\n')], 'frames.txt')], '')
   const listed = () =>
     rows.flatMap((row) => (row.kind === 'exchange' ? [row.summary ?? `${row.name} ${row.about}`] : []))
