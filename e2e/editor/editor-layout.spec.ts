@@ -110,7 +110,7 @@ test('without Whole descriptions, each has one line', async ({ page }) => {
 })
 
 test('OffsetDelete has the whole description of each field, also in narrow columns', async ({ page }) => {
-  await openApi(page, 'OffsetDelete', '?tab=both')
+  await openApi(page, 'OffsetDelete', '?tab=both&tree=every')
   const descriptions = page.locator('.tree-row[data-path]:not([data-path=""], [data-path="body"]) .row-description')
   await expect(descriptions.filter({ visible: true })).toHaveCount(21)
   for (const size of someOf([{ width: 1440, height: 900 }, LAPTOP])) {

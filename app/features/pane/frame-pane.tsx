@@ -21,7 +21,7 @@ import { VerdictSlot } from '../../viewer/diagnosis/verdict-slot.tsx'
 import { openBar, type OpenBar } from '../../viewer/find/open-bar.ts'
 import { FrameSide, type SideHandle } from './frame-side.tsx'
 import { PaneTools } from './pane-tools.tsx'
-import { type PaneView, useCanShowBoth, useIsBoth } from './pane-view.ts'
+import { type PaneView, useCanShowBoth, useIsBoth, useIsEveryField } from './pane-view.ts'
 import { useFindKey } from './use-find-key.ts'
 import './frame-pane.css'
 import './pane-bar.css'
@@ -69,6 +69,7 @@ export function FramePane(props: FramePaneProps) {
   const state = useStore(view.store)
   const canShowBoth = useCanShowBoth(frames.length)
   const isBoth = useIsBoth(view, frames.length)
+  const isEveryField = useIsEveryField(view, isBoth)
   const [first, second] = [useRef<SideHandle>(null), useRef<SideHandle>(null)]
   const element = useRef<HTMLDivElement>(null)
   const frame = frames[current]!
@@ -190,7 +191,7 @@ export function FramePane(props: FramePaneProps) {
             frame={one}
             isCurrent={index === current}
             isBoth={isBoth}
-            isEveryField={state.isEveryField}
+            isEveryField={isEveryField}
             showsFields={hasTree && state.mode === 'fields'}
             showsText={showsText}
             hasTree={hasTree}

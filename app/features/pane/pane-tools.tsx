@@ -26,7 +26,7 @@ import type { OpenBar } from '../../viewer/find/open-bar.ts'
 import { PRESENTED_FRAMES, writePresent } from '../../routing/router.ts'
 import type { FramePaneProps } from './frame-pane.tsx'
 import type { SideHandle } from './frame-side.tsx'
-import type { PaneMode } from './pane-view.ts'
+import { type PaneMode, useIsEveryField } from './pane-view.ts'
 
 const FrameRecords = lazyPart(
   async () => (await import('../records/frame-records.tsx')).FrameRecords,
@@ -136,7 +136,8 @@ function MoreMenu(labels: MenuLabels) {
   const { document } = frame.shown
   const state = useDocument(document, (now) => now)
   const { canRedo } = useStore(document.history.store)
-  const { isEveryField, mode, showsText } = useStore(view.store)
+  const { mode, showsText } = useStore(view.store)
+  const isEveryField = useIsEveryField(view, tools.isBoth)
   const settings = useView((now) => now)
   const hasBroker = useBroker(({ isEnabled }) => isEnabled)
   const isPhone = useMedia(NARROW)

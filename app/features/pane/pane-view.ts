@@ -1,11 +1,12 @@
 /**
  * How a pane shows its frames. Tab and tree are chosen once, on arrival: by the URL, else by the visitor's last choice.
- * Without a choice, a pane shows one frame with the compact tree. A small API shows every field, and both frames if the
- * window has room for them.
+ * Without a choice, a pane shows one frame with the compact tree. A small API shows both frames if the window has room
+ * for their full trees, and every field unless Both is shown without that room.
  */
 import { useStore } from 'zustand'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { readPreference, writePreference } from '../../ui/preferences.ts'
+import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { ONE_SIDE, useMedia } from '../../ui/use-media.ts'
 
 /** The window in which two trees with every field show their bodies. frame-pane.css has the opposite query. */
@@ -20,7 +21,8 @@ export type PaneMode = 'grid' | 'fields' | 'schema'
 
 export interface PaneViewState {
   readonly isBoth: boolean
-  readonly isEveryField: boolean
+  /** Undefined for a small API without a choice; see `useIsEveryField`. */
+  readonly isEveryField: boolean | undefined
   readonly mode: PaneMode
   /** Whether the grids have their text column; undefined leaves that to the room that they have. */
   readonly showsText: boolean | undefined
@@ -41,6 +43,14 @@ export const useCanShowBoth = (frameCount: number): boolean => !useMedia(ONE_SID
 export const useIsBoth = ({ store }: PaneView, frameCount: number): boolean =>
   [useCanShowBoth(frameCount), useStore(store, ({ isBoth }) => isBoth)].every(Boolean)
 
+/** Whether the trees show every field. `isBoth` says whether two are side by side. */
+export function useIsEveryField({ store }: PaneView, isBoth: boolean): boolean {
+  const [hasRoom, isHydrated] = [useMedia(FITS_FULL_TREES), useIsHydrated()]
+  // The prerendered HTML is that of a window with room.
+  const isCramped = isBoth && isHydrated && !hasRoom
+  return useStore(store, ({ isEveryField }) => isEveryField) ?? !isCramped
+}
+
 export class PaneView {
   readonly store: StoreApi<PaneViewState>
   #choice: ViewChoice
@@ -51,7 +61,7 @@ export class PaneView {
     // The store's initial state must equal the prerendered HTML, so the choices are applied after it.
     this.store = createStore<PaneViewState>()(() => ({
       isBoth: isSmall,
-      isEveryField: isSmall,
+      isEveryField: isSmall ? undefined : false,
       mode: 'grid',
       showsText: undefined,
     }))

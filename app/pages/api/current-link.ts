@@ -24,6 +24,7 @@ export function currentState(exchange: EditorExchange, side?: Side, showSecrets 
   // The URL only says what the page would not choose by itself.
   const opensSmall = exchange.isSmall && !isImported
   const isDefaultTab = isBoth || (shownSide === 'request' && !(opensSmall && exchange.view.hasChosenTab()))
+  const isDefaultTree = isEveryField === undefined || (!opensSmall && !isEveryField)
   const selectedSide = SIDES.find((known) => exchange[known].id === selected?.document)
   // A selection on the hidden side would open that side.
   const path = selectedSide && (isBoth || selectedSide === shownSide) ? selected?.path : undefined
@@ -31,7 +32,7 @@ export function currentState(exchange: EditorExchange, side?: Side, showSecrets 
   const shown = at !== undefined ? selectedSide : (side ?? (isDefaultTab ? undefined : shownSide))
   const view = {
     ...(isBoth && (!opensSmall || shown !== undefined) && { isBoth }),
-    ...(isEveryField !== opensSmall && { isEveryField }),
+    ...(!isDefaultTree && { isEveryField }),
     mode,
   }
   const states = SIDES.map((side) => ({ side, ...exchange[side].store.getState() }))

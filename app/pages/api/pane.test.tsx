@@ -86,6 +86,30 @@ describe('tab and tree', () => {
     expect(localStorage.getItem('wirescope.tab') ?? localStorage.getItem('wirescope.tree')).toBeNull()
   })
 
+  it.each([
+    ['', 1366, 650, [true, false, true]],
+    ['', 1440, 1099, [true, false, true]],
+    ['', 1440, 1100, [true, true, true]],
+    ['&tree=every', 1366, 650, [true, true, true]],
+    ['&tree=compact', 1440, 1100, [false, false, false]],
+  ])('of a small API%s at %ix%i have every field in Request, Both, Request: %j', async (tree, width, height, every) => {
+    const user = await renderApp(`api/DeleteTopics/?v=4${tree}`, { width, height })
+    const seen = []
+    for (const name of ['Request', 'Both', 'Request']) {
+      await user.click(tab(name))
+      seen.push(pane('request').querySelector('.is-every-field') !== null)
+      expect(/&tree=\w+/.exec(await query())?.[0] ?? '').toBe(tree)
+    }
+    expect(seen).toEqual(every)
+  })
+
+  it('of a small API have every field in a low Both once that is chosen', async () => {
+    const user = await renderApp('api/DeleteTopics/?v=4&tab=both', { width: 1366, height: 650 })
+    await choose(user, button('More actions'), 'Every field')
+    expect([openTab(), hasEveryField()]).toEqual(['Both', true])
+    expect(await query()).toContain('&tree=every')
+  })
+
   it('stay during an edit, and the URL keeps them', async () => {
     const user = await renderApp('api/OffsetDelete/', { width: 1440, height: 1100 })
     await type(user, 'request', 'body.GroupId', 'g'.repeat(40))

@@ -96,7 +96,7 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
     const rows = new Map(layouts.map((layout) => [layout, layout.row(selection.path)]))
     return pairs.find(({ [slot]: node }) => node && rows.get(node.layout) === node.row)
   }, [selection, slot, pairs, a, b, repair])
-  const isEveryField = useStore(paneView.store, (state) => state.isEveryField)
+  const isEveryField = useStore(paneView.store, (state) => state.isEveryField === true)
   const listWith = useCallback(
     (extra?: Pair) => {
       const isNeeded = (pair: Pair): boolean =>
