@@ -37,3 +37,26 @@ test('a frame that was opened in the editor is where undo stops, and where Reset
   await choose(user, await screen.findByRole('button', { name: 'Values: imported edited' }), 'Reset my edits')
   await expectHex('request', frame)
 })
+
+test('Error responds to the edited request, leaves it alone, and is one step of undo', async () => {
+  const user = await renderApp('api/DeleteGroups/?v=0&values=example')
+  await type(user, 'request', 'header.correlationId', '258')
+  await type(user, 'request', 'body.GroupsNames[0]', 'ab')
+  const [request, response] = [hex('request'), hex('response')]
+  await choose(user, valuesMenu(), 'Error')
+  await waitFor(() => expect(hex('response')).toMatch(/^.{8}00000102.{16}0002616200[^0]/))
+  expect(hex('request')).toBe(request)
+  expect(valuesMenu().getAttribute('aria-label')).toBe('Values: error edited')
+  await user.click(screen.getByRole('button', { name: 'Undo' }))
+  await expectHex('response', response)
+  expect(hex('request')).toBe(request)
+})
+
+test('Error says that a request has nothing that can fail, and changes nothing', async () => {
+  const user = await renderApp('api/Metadata/?v=1')
+  await choose(user, valuesMenu(), 'Nulls')
+  const before = [hex('request'), hex('response')]
+  await choose(user, valuesMenu(), 'Error')
+  await screen.findAllByText(/nothing that can fail/)
+  expect([hex('request'), hex('response')]).toEqual(before)
+})

@@ -1,10 +1,10 @@
 /** The menu that fills request and response with ready-made values. It is named after the current choice. */
-import { type SampleKind, SIDES } from '../../../codec/index.ts'
+import { type NoFailure, sameBytes, type SampleKind, SIDES } from '../../../codec/index.ts'
 import { FILLING_LABELS } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
 import { Menu, MenuContent, type MenuLabels } from '../../ui/menu.tsx'
-import { announce } from '../../ui/messages.ts'
+import { announce, say } from '../../ui/messages.ts'
 import { loadApiErrors } from '../../viewer/editors/named-values.ts'
 import { useDerived, useExchange, useExchangeState, type EditorExchange } from './exchange.ts'
 
@@ -19,9 +19,11 @@ const useIsEdited = (): boolean => useDerived(({ hasEdits }) => hasEdits())
 
 const hasOpenedFrame = ({ store }: EditorExchange): boolean => SIDES.some((side) => store.getState().opened?.[side])
 
-/** Whether the page shows the example "Error", without edits. */
-const isErrorShown = ({ store, response, isEdited }: EditorExchange): boolean =>
-  !isEdited('request') && response.store.getState().bytes === store.getState().errorResponse
+/** Whether the response is the one that "Error" gave, without edits. */
+function isErrorShown({ store, response }: EditorExchange): boolean {
+  const { errorResponse } = store.getState()
+  return errorResponse !== undefined && sameBytes(response.store.getState().bytes, errorResponse)
+}
 
 /** The samples that fill only the bodies. */
 const BODY_SAMPLES: readonly SampleKind[] = ['defaults', 'nulls']
@@ -39,14 +41,25 @@ function useValuesLabel(): { readonly kind: SampleKind | 'error' | 'imported'; r
   const filling = useExchangeState((state) => state.filling)
   const [isEdited, isError, isImported] = [useIsEdited(), useDerived(isErrorShown), useDerived(hasOpenedFrame)]
   const sample = useDerived(findBodySample)
-  if (isError) return { kind: 'error' }
+  const isRequestEdited = useDerived((exchange) => exchange.isEdited('request'))
+  if (isError) return { kind: 'error', ...(isRequestEdited && { note: 'edited' }) }
   if (sample) return { kind: sample }
   return { kind: isImported ? 'imported' : filling, ...(isEdited && { note: 'edited' }) }
 }
 
+const NO_FAILURE_TEXTS: Readonly<Record<NoFailure, string>> = {
+  unreadable: 'The request does not decode, so the response is unchanged. Fix the request first.',
+  'nothing-fails': 'The request lists nothing that can fail, so the response is unchanged. Add to its arrays first.',
+}
+
 async function showError(exchange: EditorExchange): Promise<void> {
-  const { errorExample } = await loadApiErrors('The example')
-  const { bytes, name, path } = errorExample(exchange.api, exchange.version())
+  const { failRequest } = await loadApiErrors('The error response')
+  const failed = failRequest(exchange.request.store.getState().layout)
+  if (typeof failed === 'string') {
+    say(NO_FAILURE_TEXTS[failed])
+    return
+  }
+  const { bytes, name, path } = failed
   exchange.fillError(bytes)
   selectionStore.getState().select(exchange.response.id, path, 'link')
   announce(`The response has the error ${name}`)
@@ -78,7 +91,7 @@ function useValueGroups(): readonly MenuGroup[] {
   const { kind: current } = useValuesLabel()
   const error = {
     label: 'Error',
-    hint: 'the example fails',
+    hint: 'this request fails',
     isCurrent: current === 'error',
     onSelect: () => void showError(exchange),
   }
@@ -103,7 +116,8 @@ function useValueGroups(): readonly MenuGroup[] {
     announce(`Both sides are ${hasOpenedFrame(exchange) ? 'as they were opened' : FILLING_LABELS[filling]} again`)
   }
   return [
-    { title: 'Fill request and response with', items: [...both.slice(0, 2), error, ...both.slice(2)] },
+    { title: 'Fill request and response with', items: both },
+    { title: 'Fill the response with', items: [error] },
     {
       items: [
         { label: 'Fill only this side', groups: [{ title: `Fill the ${shownSide} with`, items: one }] },

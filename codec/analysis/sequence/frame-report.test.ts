@@ -5,7 +5,6 @@ import {
   describeReport,
   encodeFrame,
   encodeRecords,
-  errorExample,
   exampleFrame,
   getApi,
   labelFrame,
@@ -18,6 +17,7 @@ import {
   type StructValue,
   utf8Encode,
 } from '../../index.ts'
+import { failedExample } from '../../testdata/failed-example.ts'
 import { largeFetch } from '../../testdata/large-frames.ts'
 
 const textOf = (parts: readonly LabelPart[]): string => parts.map(({ text }) => text).join('')
@@ -81,7 +81,7 @@ it.each([
   ['ConsumerGroupHeartbeat', 1, 'shop, epoch 0, owns []', 'epoch 1, assigned vC5xQ0… [0], h2kZy3… [0]', 'UNKNOWN_MEMBER_ID'],
 ])('says what the examples of %s v%i are about', (name, version, ...lines) => {
   const api = getApi(name)!
-  const failed = decodeFrame(errorExample(api, version).bytes, { side: 'response', apiKey: api.apiKey, version })
+  const failed = decodeFrame(failedExample(api, version).bytes, { side: 'response', apiKey: api.apiKey, version })
   const labels = SIDES.map((side) => labelFrame(example(name, side, version)))
   expect([...labels, errorsOf(failed)].map(textOf)).toEqual(lines)
 })

@@ -31,7 +31,7 @@ export interface SubjectArray {
   readonly keys: readonly string[]
 }
 
-function describeArray(array: ResolvedField): SubjectArray | [] {
+export function describeArray(array: ResolvedField): SubjectArray | [] {
   const { name, type } = array
   if (type.kind !== 'array') return []
   const struct = type.element.kind === 'struct' ? type.element.struct : undefined

@@ -1,6 +1,7 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
-import { errorExample, exampleFrame, getApi, hexEncode, type Side } from '../../../../codec/index.ts'
+import { exampleFrame, getApi, hexEncode, type Side } from '../../../../codec/index.ts'
+import { failedExample } from '../../../../codec/testdata/failed-example.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { shownPaste, find, findAll, renderApp, row, textOf, type } from '../../../testing/render-app.tsx'
 import { messageStore } from '../../../ui/messages.ts'
@@ -16,7 +17,7 @@ const ERROR = 'TOPIC_AUTHORIZATION_FAILED for orders'
 
 const example = (api: string, side: Side, version: number): string =>
   hexEncode(exampleFrame(getApi(api)!, side, version))
-const failed = (api: string, version: number): string => hexEncode(errorExample(getApi(api)!, version).bytes)
+const failed = (api: string, version: number): string => hexEncode(failedExample(getApi(api)!, version).bytes)
 
 const verdict = (): HTMLElement => screen.getByRole('group', { name: 'Verdict' })
 const status = (): string => textOf(within(verdict()).getByRole('status'))
