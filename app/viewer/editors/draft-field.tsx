@@ -40,6 +40,7 @@ export function DraftField({
     if (message !== undefined) document.getElementById(noteId)?.parentElement?.scrollIntoView({ block: 'nearest' })
   }, [message, noteId])
   const valueNote = hidesValue ? `${MASK} Typing replaces it.` : note
+  const spellsNull = message === undefined && /^null$/i.test(text)
   const onChange = ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>): void => {
     // The inspector returns from the row under a resting pointer to the typed one.
     selectionStore.setState({ hovered: null })
@@ -49,7 +50,7 @@ export function DraftField({
     ...attributes,
     ref: attach,
     'data-editor': '',
-    className: 'editor-input',
+    className: spellsNull ? 'editor-input is-quoted' : 'editor-input',
     tabIndex: -1,
     'aria-label': label,
     'aria-invalid': message !== undefined,

@@ -112,6 +112,10 @@ export async function remove(view: EditorHost, address: RowAddress): Promise<voi
   else if (shape.nullable === true && editKind(shape, path) !== null) await setNull(view, address, true)
 }
 
+/** Empties an array in one edit, and selects it. It does not become null. */
+export const removeAll = (view: EditorHost, path: string): Promise<void> =>
+  apply(view, { op: 'set', path, value: [] }, path)
+
 function countOf(layout: Layout, list: string): number {
   const first = layout.row(`${list}[0]`)
   if (first >= 0) {

@@ -125,8 +125,7 @@ interface FieldEditorProps {
   readonly value: Value | undefined
   /** Whether the value is a masked secret: the input starts empty, and typing replaces the whole value. */
   readonly isMasked: boolean
-  /** Enables the null switch. A host that omits it has its own way to set null. */
-  readonly onNull?: ((isNull: boolean) => void) | undefined
+  readonly onNull: (isNull: boolean) => void
 }
 
 const EMPTY_VALUES: Partial<Record<EditKind, Value>> = { bytes: new Uint8Array(0) }
@@ -152,7 +151,7 @@ export function FieldEditor({ kind, shape, path, label, value: given, isMasked, 
   const value = isNull ? (EMPTY_VALUES[kind] ?? '') : given
   return (
     <>
-      {shape.nullable === true && onNull && (
+      {shape.nullable === true && (
         <NullSwitch path={path} label={label} isNull={isNull} word={contentLabel(shape)} onChange={onNull} />
       )}
       {value !== undefined && (

@@ -26,7 +26,12 @@ export function NullSwitch({ path, label, isNull, word, onChange }: NullSwitchPr
     </button>
   )
   return (
-    <span className="two-way" role="group" aria-label={`${label}: null or ${word}`} onMouseDown={host.keepFocus}>
+    <span
+      className="two-way null-switch"
+      role="group"
+      aria-label={`${label}: null or ${word}`}
+      onMouseDown={host.keepFocus}
+    >
       {side(isNull, 'null', true)}
       {side(!isNull, word, false)}
     </span>

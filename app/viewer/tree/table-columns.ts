@@ -39,6 +39,9 @@ const WHOLE_ERROR_PX = 200
 /** An edit can make a partition under-replicated. Its ISR has room for that word, unless a value needs it. */
 const MARKED_ISR_PX = 170
 
+/** A nullable value has room for its null switch, on the same terms. */
+const NULLABLE_PX = 170
+
 const isScalar = ({ kind }: ResolvedField['type']): boolean => kind !== 'array' && kind in VALUE_WIDTHS
 const fitsCell = ({ type }: ResolvedField): boolean => isScalar(type.kind === 'array' ? type.element : type)
 
@@ -70,8 +73,8 @@ export function planTable(layout: Layout, row: number, width: number, measured =
     widthsWith(({ name }) => Math.max(Math.ceil(name.length / 2), ...nameParts(name).map(({ length }) => length))),
   ]
   const wanted = columns.map(({ schema }) => pixels(measureFields(measured).get(schema) ?? 0))
-  const withMark = wanted.map((own, i) => (columns[i]!.name === 'IsrNodes' ? Math.max(own, MARKED_ISR_PX) : own))
-  const fitting = [withMark, wanted]
+  const roomy = wanted.map((own, i) => Math.max(own, roomForEdits(columns[i]!)))
+  const fitting = [roomy, wanted]
     .flatMap((goal) => choices.map((widths) => fitColumns(widths, goal, width - index)))
     .filter(({ share }) => share >= 0)
   // Values get room before headings do.
@@ -79,6 +82,11 @@ export function planTable(layout: Layout, row: number, width: number, measured =
   if (!chosen) return undefined
   const tracks = chosen.widened.map((min, i) => `minmax(${min}px, ${weighColumn(columns[i]!, min)}fr)`)
   return { columns, template: `${index}px ${tracks.join(' ')}`, showsTypes: chosen.widths === choices[0] }
+}
+
+function roomForEdits({ name, nullable }: ResolvedField): number {
+  if (name === 'IsrNodes') return MARKED_ISR_PX
+  return nullable ? NULLABLE_PX : 0
 }
 
 /** Widens columns toward `wanted`. `share` is how far they get: 1 for all the way, negative if they do not fit at all. */

@@ -308,6 +308,10 @@ export class TreeCommands implements EditorHost {
     return this.change(async (flat) => (flat.absent(entry) ? undefined : edits.remove(this, addressOf(flat, entry))))
   }
 
+  removeAll(entry: number): Promise<void> {
+    return this.change((flat) => edits.removeAll(this, flat.path(entry)))
+  }
+
   /** Runs an edit, and buffers the keys that are pressed meanwhile: they are meant for the rows after the change. */
   private change(make: (flat: FlatTree) => Promise<void>): Promise<void> {
     const done = make(this.getView().flat)
