@@ -18,6 +18,7 @@ export function encodeNode(layout: Layout, row: number, value: Value, path: stri
   const around = role === 'element' ? layout.shape(layout.parent(row)).element : undefined
   return atPath(path, () => {
     if (shape.encode) return shape.encode(value)
+    if (shape.joinElements && Array.isArray(value)) return shape.joinElements(value.map(shape.encodeElement!))
     if (role === 'record') return encodeRecord(value as unknown as RecordValue)
     if (role === 'recordHeader') return encodeHeader(value as unknown as RecordHeader)
     if (role === 'field' && field) return encodeField(field, value)

@@ -20,7 +20,7 @@ const emptyBatch = (): Uint8Array =>
 /** 2026-03-02 09:30:00 UTC. */
 export const EXAMPLE_TIMESTAMP = 1772443800000n
 
-export const EXAMPLE_CORRELATION_ID = 7
+const EXAMPLE_CORRELATION_ID = 7
 
 const SOURCE = { key: 'source', value: utf8Encode('web') }
 
