@@ -43,10 +43,17 @@ function listFaults(): string[] {
   const parts = [...document.querySelectorAll(PARTS)]
     // A low window's inspector floats above the page, which scrolls under it.
     .filter((part) => part.checkVisibility() && !(part.matches('.inspector-slot') && innerHeight < 600))
+  // A long cause and the tree scroll together, in a box that hides the rest of them.
+  const measureVisible = (part: Element) => {
+    const { left, right, top, bottom } = part.getBoundingClientRect()
+    const box = part.closest('.tree-part')
+    const scrolls = box !== null && getComputedStyle(box).overflowY === 'auto'
+    return { left, right, top, bottom: scrolls ? Math.min(bottom, box.getBoundingClientRect().bottom) : bottom }
+  }
   return parts.flatMap((part, i) => {
-    const a = part.getBoundingClientRect()
+    const a = measureVisible(part)
     const overlapped = parts.slice(i + 1).filter((other) => {
-      const b = other.getBoundingClientRect()
+      const b = measureVisible(other)
       return (
         Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
         Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1
