@@ -1,10 +1,9 @@
 /**
- * The legend of the regions that are shown, with their bytes, and of the grid's marks. The grid's status or key hints
+ * The legend of the regions that are shown, and of the grid's marks. The grid's status or key hints
  * are at its right end.
  */
 import { useMemo, type ReactNode } from 'react'
 import {
-  formatSize,
   nameRegion,
   REGION_NAMES,
   REGIONS,
@@ -16,7 +15,6 @@ import {
 import type { DocumentState } from '../document/byte-document.ts'
 import { type ShownBytes, shownLayouts, useDocument } from '../document/shown-bytes.ts'
 import { translateMode } from '../text/translate-mode.ts'
-import { Phrase } from '../ui/phrase.tsx'
 import { GridStatus } from './grid/grid-status.tsx'
 import { countShares, countSharesIn, type Share } from './grid/segments.ts'
 import './legend.css'
@@ -35,6 +33,8 @@ function useLayouts({ document, meant }: LegendFrame): Pick<DocumentState, 'layo
   return useMemo(() => ({ layout, opened }), [layout, opened])
 }
 
+const includesUndecoded = (shares: readonly Share[]): boolean => shares.some(({ region }) => region === null)
+
 const hasChanges = ({ changed }: DocumentState): boolean => changed.length > 0
 
 const isRecognised = ({ spec }: DocumentState): boolean => spec.format !== UNRECOGNISED_FORMAT
@@ -50,14 +50,21 @@ export function FramesLegend({ frames, ...legend }: FramesLegendProps) {
   const areRecognised = [useDocument(first.document, isRecognised), useDocument(last.document, isRecognised)]
   const both = [useLayouts(first), useLayouts(last)].slice(0, frames.length).filter((_, i) => areRecognised[i])
   const shares = countShares(...both.map(({ layout }) => layout))
-  // Sizes are those on the wire, so a region that only decompressed bytes have is listed without one.
   const decompressed = both.flatMap(({ opened }) => opened.flatMap(({ layout }) => layout ?? [])).flatMap(listParts)
   const regions = REGIONS.filter((one) =>
     [shares, decompressed].some((parts) => parts.some(({ region }) => region === one)),
   )
   const isChanged = [useDocument(first.document, hasChanges), useDocument(last.document, hasChanges)].includes(true)
   const subjects = both.map(({ layout }) => layout.subject)
-  return <Legend {...legend} subjects={subjects} regions={regions} shares={shares} isChanged={isChanged} />
+  return (
+    <Legend
+      {...legend}
+      subjects={subjects}
+      regions={regions}
+      hasUndecoded={includesUndecoded(shares)}
+      isChanged={isChanged}
+    />
+  )
 }
 
 /** The legend of some bytes of a layout. */
@@ -65,18 +72,16 @@ export function PartLegend({ layout, range }: { readonly layout: Layout; readonl
   const shares = countSharesIn(layout, range)
   const regions = shares.flatMap(({ region }) => region ?? [])
   const subjects = regions.length === 0 ? [] : [layout.subject]
-  return <Legend subjects={subjects} regions={regions} shares={shares} shadedRegion={regions[0]} />
+  return <Legend subjects={subjects} regions={regions} hasUndecoded={includesUndecoded(shares)} />
 }
 
 interface LegendProps {
-  /** The region whose colour shows the shades of length and content. */
-  readonly shadedRegion?: Region | undefined
   /** Whether the page has a grid, with ticks and corners. */
   readonly hasMarks?: boolean
   /** Whether a corner marks changed bytes just now. */
   readonly isChanged?: boolean
   readonly regions: readonly Region[]
-  readonly shares?: readonly Share[]
+  readonly hasUndecoded?: boolean
   /** What the bytes are. Without it, they are frames. */
   readonly subjects?: readonly Layout['subject'][]
   /** Key hints, shown while no grid is in use. */
@@ -84,27 +89,21 @@ interface LegendProps {
 }
 
 export function Legend(props: LegendProps) {
-  const { hasMarks = false, isChanged = false, regions, shares = [], subjects, children } = props
+  const { hasMarks = false, isChanged = false, regions, hasUndecoded = false, subjects, children } = props
   const isDecoded = subjects?.length !== 0
   const nameOf = (region: Region): string => (subjects ? nameRegion(region, subjects) : REGION_NAMES[region])
-  // The tree gives the sizes of header and body. They include their tagged fields and records, which have other colours.
-  const isPartInTree = (region: Region): boolean => region === 'header' || nameOf(region).endsWith('body')
-  const sizeOf = (region: Region | null): ReactNode => {
-    const share = shares.find((one) => one.region === region)
-    return share && !(region && isPartInTree(region)) && <b>{formatSize(share.size)}</b>
-  }
+  const shadedRegion = regions.find((one) => one === 'request' || one === 'response') ?? regions[0]
   return (
     <div className="legend">
       <ul aria-label="Legend">
         {regions.map((region) => (
           <li key={region} data-region={region} translate={translateMode(nameOf(region))}>
-            <Phrase>{nameOf(region)} </Phrase>
-            {sizeOf(region)}
+            {nameOf(region)}
           </li>
         ))}
-        {sizeOf(null) && <li className="legend-undecoded">not decoded {sizeOf(null)}</li>}
+        {hasUndecoded && <li className="legend-undecoded">not decoded</li>}
         {isDecoded && (
-          <li className="legend-shades" data-region={props.shadedRegion ?? 'request'}>
+          <li className="legend-shades" data-region={shadedRegion}>
             length, then content
           </li>
         )}

@@ -47,7 +47,7 @@ test('a grid beside its tree is narrow, unless its text is asked for or the pane
   await expect.poll(() => measureGrid(page)).toBeGreaterThan(480)
 })
 
-test('until the script runs, the legend does not count a frame that is hidden', async ({ page }) => {
+test('until the script runs, the legend does not describe a frame that is hidden', async ({ page }) => {
   await page.route('**/assets/*.js', (route) => route.abort())
   await page.setViewportSize({ width: 1366, height: 650 })
   await page.goto('api/OffsetDelete/')

@@ -79,7 +79,7 @@ test('a tombstone is embedded as its record, with its own legend and brackets', 
   await page.goto(/src="(.*?)"/.exec(code)![1]!.replaceAll('&amp;', '&'))
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/Record\[3\], 17 of/)
   await expect(page.getByRole('list', { name: 'Legend' }).getByRole('listitem')).toHaveText([
-    'Record 17 B',
+    'Record',
     'length, then content',
   ])
   await expect(page.locator('.field-bracket')).toHaveCount(2)

@@ -71,7 +71,7 @@ it('the example "Error" shows a failed response at its code, as one step of undo
   await expectValue('response', ERROR_CODE, 'int16 1')
   expect(row('response', ERROR_CODE).getAttribute('aria-selected')).toBe('true')
   expect(valuesMenu().getAttribute('aria-label')).toBe('Values: error')
-  expect(legend().join()).not.toMatch(/Record \d/)
+  expect(legend().join()).not.toMatch(/Record\b/)
   await user.click(screen.getByRole('button', { name: 'Undo' }))
   await waitFor(() => expect(valuesMenu().getAttribute('aria-label')).toBe('Values: example'))
 })
@@ -87,11 +87,13 @@ it.each([
   await waitFor(() => expect(valuesMenu().getAttribute('aria-label')).toBe('Values: example'))
 })
 
-it('the legend names the regions of the frames in view, and leaves the sizes of header and body to the tree', async () => {
+it('the legend names the regions of the frames in view, without sizes, and shades lengths in the colour of the body', async () => {
   const user = await renderApp('api/Heartbeat/?v=1&values=example')
-  expect(legend().slice(0, -2)).toEqual(['frame size 4 B', 'header ', 'request body '])
+  expect(legend().slice(0, -2)).toEqual(['frame size', 'header', 'request body'])
+  await user.click(screen.getByRole('tab', { name: 'Response' }))
+  expect(findAll('.legend-shades')[0]!.dataset['region']).toBe('response')
   await user.click(screen.getByRole('tab', { name: 'Both' }))
-  expect(legend().slice(0, -2)).toEqual(['frame size 8 B', 'header ', 'request body ', 'response body '])
+  expect(legend().slice(0, -2)).toEqual(['frame size', 'header', 'request body', 'response body'])
 })
 
 it('a first visit shows the menus of elements, and tells that bytes can be typed over', async () => {
