@@ -14,7 +14,7 @@ import {
   isBroken,
   findDamagedLines,
   findFrames,
-  findTopicRow,
+  namesTopicIds,
   FactReader,
   FrameList,
   nameOpenVersions,
@@ -37,10 +37,8 @@ import {
   readPrefix,
   type FrameSpec,
   type InputForm,
-  type Layout,
   type SchemaSources,
   withLateRecords,
-  ZERO_UUID,
 } from '../../codec/index.ts'
 import { countLines, ItemLister } from './paste-items.ts'
 import {
@@ -114,15 +112,6 @@ export async function readInput(
       ),
     hasSecrets,
   }
-}
-
-/** Whether a frame has a topic's name beside its id, as a Metadata response does. */
-function namesTopicIds(layout: Layout): boolean {
-  for (let row = 0; row < layout.rowCount; row++) {
-    const isId = layout.shape(row).name === 'TopicId' && layout.value(row) !== ZERO_UUID
-    if (isId && (findTopicRow(layout, layout.parent(row)) ?? row) !== row) return true
-  }
-  return false
 }
 
 /** Gives the other frames what those at the indices in `naming` say of their topics, whichever come first. */

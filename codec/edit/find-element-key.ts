@@ -91,3 +91,12 @@ export function findElementKey(
   // Some schemas make the id the key, although the name is beside it.
   return readKey(layout, field?.name === 'TopicId' ? findTopicRow(layout, element)! : row, names)
 }
+
+/** Whether a frame has a topic's name beside its id, as a Metadata response does. */
+export function namesTopicIds(layout: Layout): boolean {
+  for (let row = 0; row < layout.rowCount; row++) {
+    const isId = layout.shape(row).name === 'TopicId' && layout.value(row) !== ZERO_UUID
+    if (isId && (findTopicRow(layout, layout.parent(row)) ?? row) !== row) return true
+  }
+  return false
+}

@@ -1,11 +1,14 @@
 /** The ready-made frames of one API. Each is encoded once, so that comparing with them costs a keystroke little. */
 import {
   type ApiInfo,
+  decodeAs,
   decodeFrame,
   encodeFrame,
   encodeMessage,
+  EXAMPLE_CLUSTER,
   getMessage,
   type Layout,
+  namesTopicIds,
   sameBytes,
   type SampleKind,
   sampleValue,
@@ -15,9 +18,15 @@ import {
 } from '../../../codec/index.ts'
 import { type Filling, frameOf } from '../../document/examples.ts'
 import { type DocumentSource, NO_FORMATS } from '../../document/source.ts'
+import { collectTopicNames } from '../../document/topic-names.ts'
+import type { KnownTopics } from '../../workers/paste-types.ts'
 
 const FILLINGS = ['smallest', 'example'] as const
 const OTHER_KINDS = ['defaults', 'nulls', 'populated'] as const
+/** Kafka's own topic has a reserved id, which the catalog explains. */
+const TOPIC_NAMES = new Map(
+  EXAMPLE_CLUSTER.topic.filter(({ topic }) => !topic.startsWith('__')).map(({ id, topic }) => [id, topic]),
+)
 
 /** The header of a frame that decodes, or undefined. */
 function headerOf(layout: Layout): StructValue | undefined {
@@ -39,6 +48,14 @@ export class Samples {
   readonly #lists = new Map<string, Uint8Array[]>()
 
   constructor(readonly api: ApiInfo) {}
+
+  /** The names of the example's topics, for a side whose newest version has only their ids. */
+  topics(side: Side): KnownTopics | undefined {
+    const example = this.filling('example', side, this.api.versions.hi)
+    const hasIds = collectTopicNames([{ ...example, topicNames: TOPIC_NAMES }]).size > 0
+    if (!hasIds || namesTopicIds(decodeAs(example.bytes, example.spec))) return undefined
+    return { names: TOPIC_NAMES, partitionCounts: new Map() }
+  }
 
   filling(filling: Filling, side: Side, version: number): DocumentSource {
     return getOrCreate(this.#fillings, `${filling} ${side} ${version}`, () => ({

@@ -28,7 +28,7 @@ const CLAIMS: Readonly<Record<string, Readonly<Record<string, Readonly<Record<st
   },
   'versions-of-the-writer/response': { 'There is no error': { 'body.ErrorCode': '0' } },
   'leader-for-the-writer/request': {
-    'is all zeros': { 'body.Topics[0].TopicId': 'AAAAAAAAAAAAAAAAAAAAAA, none' },
+    'is all zeros': { 'body.Topics[0].TopicId': 'AAAAAAAAAAAAAAAAAAAAAA, the zero ID' },
     'may create the topic': { 'body.AllowAutoTopicCreation': 'true' },
     'could ask for its permissions': { 'body.IncludeTopicAuthorizedOperations': 'false' },
   },

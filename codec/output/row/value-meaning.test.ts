@@ -47,8 +47,8 @@ describe('the meanings of values', () => {
     ['CreateDelegationTokenRequest', 1, { maxLifetimeMs: -1n }, 'MaxLifetimeMs', 'broker default'],
     ['InitProducerIdResponse', 0, { producerId: -1n }, 'ProducerId', 'none'],
     ['ConsumerGroupHeartbeatRequest', 0, { memberEpoch: -2 }, 'MemberEpoch', 'leave for a while'],
-    ['GetTelemetrySubscriptionsRequest', 0, {}, 'ClientInstanceId', 'none'],
-    ['UpdateRaftVoterRequest', 0, {}, 'VoterDirectoryId', 'none'],
+    ['GetTelemetrySubscriptionsRequest', 0, {}, 'ClientInstanceId', 'the zero ID'],
+    ['UpdateRaftVoterRequest', 0, {}, 'VoterDirectoryId', 'the zero ID'],
     ['PartitionRecord', 1, { directories: ['AAAAAAAAAAAAAAAAAAAAAg'] }, 'Directories[0]', 'lost'],
     ['TopicRecord', 0, { topicId: 'AAAAAAAAAAAAAAAAAAAAAQ' }, 'TopicId', 'the metadata topic'],
     ['FeatureLevelRecord', 0, { name: 'metadata.version', featureLevel: 27 }, 'FeatureLevel', '4.1-IV1'],
@@ -134,7 +134,7 @@ describe('the meanings of values', () => {
     const fine = body('ApiVersionsResponse', 1, { errorCode: 0 })
     expect(valueText(fine, at(fine, 'ErrorCode'))).toBe('0')
     const id = body('GetTelemetrySubscriptionsRequest', 0, {})
-    expect(valueText(id, at(id, 'ClientInstanceId'))).toBe('AAAAAAAAAAAAAAAAAAAAAA (none)')
+    expect(valueText(id, at(id, 'ClientInstanceId'))).toBe('AAAAAAAAAAAAAAAAAAAAAA (the zero ID)')
     expect(layoutToText(body('ProduceRequest', 9, { acks: 0 }))).toContain('Acks int16 = 0 (no response)')
   })
 
