@@ -27,7 +27,7 @@ import {
   type Value,
 } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
-import { say, sayRetractably } from '../ui/messages.ts'
+import { say, sayUndoable } from '../ui/messages.ts'
 import type { KnownTopics } from '../workers/paste-types.ts'
 import { fixedRanges, KnownSteps, previousValue, restoredRanges } from './change-marks.ts'
 import { changedRanges } from './changed-ranges.ts'
@@ -274,7 +274,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
         isTyping: isTyped,
       })
     if (result.dropped.length > 0)
-      retractDropped = sayRetractably(`This edit dropped ${result.dropped.join(', ')}. Undo restores the values.`)
+      retractDropped = sayUndoable(`This edit dropped ${result.dropped.join(', ')}. Undo restores the values.`)
     if (op === 'set') onSet?.(path, before.layout)
   }
   const queue = createEditQueue()

@@ -51,6 +51,18 @@ export function sayRetractably(text: string, showText = say): () => void {
   return () => closeMessage(id)
 }
 
+let undoableId = 0
+
+/** Like `say`, for a text that offers Undo. Returns a function that takes it back. */
+export function sayUndoable(text: string): () => void {
+  const retract = sayRetractably(text)
+  undoableId = shown
+  return retract
+}
+
+/** Call it when the history that Undo would use is left. */
+export const retractUndoable = (): void => closeMessage(undoableId)
+
 /** Shows a warning, which stays until it is closed. */
 export const warn = (text: string, more?: Partial<Pick<Message, 'actions' | 'onClose'>>): void =>
   show({ text, isWarning: true, actions: [], ...more })

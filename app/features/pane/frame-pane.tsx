@@ -1,5 +1,5 @@
 /** The pane of every page that shows frames: one bar, and below it one frame at full width or two side by side. */
-import { useLayoutEffect, useMemo, useRef, type ReactNode, type UIEvent } from 'react'
+import { useEffect, useLayoutEffect, useMemo, useRef, type ReactNode, type UIEvent } from 'react'
 import { flushSync } from 'react-dom'
 import { useStore } from 'zustand'
 import type { ByteDocument } from '../../document/byte-document.ts'
@@ -10,6 +10,7 @@ import type { PeerFrame } from '../compare/compare-menu.tsx'
 import { BrokerBar } from '../send/broker-bar.tsx'
 import { SendButton } from '../send/send-button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
+import { retractUndoable } from '../../ui/messages.ts'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Splitter } from '../../ui/splitter.tsx'
 import { Tabs } from '../../ui/tabs.tsx'
@@ -85,6 +86,8 @@ export function FramePane(props: FramePaneProps) {
       }),
     [frames, onCurrent],
   )
+  const { history } = frame.shown.document
+  useEffect(() => retractUndoable, [history])
   usePageCommands(
     useMemo(
       () => (canShowBoth ? { toggleBoth: () => view.toggleBoth(), restoreBoth: () => view.restoreBoth() } : {}),

@@ -1,10 +1,11 @@
 /** The verdict's fixed place in the pane's bar: one short sentence, with Apply fix. */
 import { useRef } from 'react'
 import { specLabel } from '../../../codec/index.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
-import { say } from '../../ui/messages.ts'
+import { say, sayUndoable } from '../../ui/messages.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { MismatchButton } from './mismatch-slots.ts'
@@ -37,7 +38,19 @@ export function applyFix(
     // The row was unfolded only because it had a problem. Selecting it keeps it in view.
     if (fault) selectionStore.getState().select(document.id, fault.path, 'inspector')
   }
-  say(isSame ? `Decoded as ${specLabel(fix.spec)}.` : 'Fix applied. Undo restores the bytes.')
+  if (isSame) say(`Decoded as ${specLabel(fix.spec)}.`)
+  else void sayFixed(document)
+}
+
+/** The message is true only until the bytes change again. */
+async function sayFixed(document: ByteDocument): Promise<void> {
+  const retract = sayUndoable('Fix applied. Undo restores the bytes.')
+  await document.flush()
+  const stop = document.store.subscribe((now, before) => {
+    if (now.bytes === before.bytes) return
+    retract()
+    stop()
+  })
 }
 
 /** Tab reaches Apply fix before the diagnosis, so the button says what it fixes. */
