@@ -14,7 +14,7 @@ import {
   UNRECOGNISED_FORMAT,
 } from '../../../../codec/index.ts'
 import type { ByteDocument } from '../../../document/byte-document.ts'
-import { type ChosenSpec, isGuessed } from '../../../features/paste/chosen-spec.ts'
+import { type ChosenSpec, isGuessed, isInHeader } from '../../../features/paste/chosen-spec.ts'
 import type { FrameDocuments } from '../../../features/paste/frame-documents.ts'
 import type { Paste, Pasted } from '../../../features/paste/paste.ts'
 import { lacksBytes } from '../../../features/paste/recognised.tsx'
@@ -112,9 +112,22 @@ export function describeSource(paste: Paste, pasted: Pasted, isChosen: boolean):
     isOneFrame && describeLength(paste.documents.of(frames[0]!).source()),
     pasted.text !== '' && `${isGuess ? 'probably ' : ''}from ${nameSource(paste, pasted, found)}`,
     isChosen && 'as you chose',
+    isOneFrame &&
+      pasted.text !== '' &&
+      !isChosen &&
+      !isLog(found) &&
+      isApiInferred(frames[0]!, paste.documents) &&
+      'API and version inferred',
   ]
     .filter(Boolean)
     .join(', ')
+}
+
+/** Only a request's header names them. The title already calls a guess a guess. */
+function isApiInferred(frame: FoundFrame, documents: FrameDocuments): boolean {
+  const { spec, sure, openVersions } = frame
+  if (spec.apiKey === undefined || isInHeader(spec, 'apiKey')) return false
+  return (sure || openVersions !== undefined) && sameSpec(documents.of(frame).source().spec, spec)
 }
 
 /** A message is well-formed without its size, but cannot be sent so. */

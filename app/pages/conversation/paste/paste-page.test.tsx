@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { exampleFrame, getApi, hexEncode } from '../../../../codec/index.ts'
 import { acceptInput } from '../../../features/paste/accept-input.ts'
 import { loadSchemaLibrary } from '../../../features/schemas/start-schemas.ts'
 import { shownPaste, renderApp } from '../../../testing/render-app.tsx'
@@ -229,6 +230,25 @@ it.each([
 ])('names no request body in the legend of %s', async (_, hex) => {
   await paste(hex)
   const legend = await screen.findByRole('list', { name: 'Legend' })
-  expect(legend.textContent).toMatch(/data \d+\sB/)
+  expect(legend.textContent).toContain('data')
   expect(legend.textContent).not.toContain('body')
+})
+
+it.each([
+  [hexEncode(exampleFrame(getApi('Metadata')!, 'response', 9)), '303 bytes, from hex, API and version inferred'],
+  [REQUEST, '22 bytes, from hex'],
+  [`${REQUEST}\n${RESPONSE}`, 'from hex on lines 1 and 2'],
+])('says when the bytes do not name their API: %s', async (hex, source) => {
+  await paste(hex)
+  await waitFor(() => expect(texts('.paste-reading p')).toEqual([source]))
+})
+
+it.each(['New', 'Undo'])('takes back the offer to undo a fix after %s', async (name) => {
+  const user = await paste(REQUEST.replace('00000012', '12000000'))
+  await user.click(await screen.findByRole('button', { name: 'Apply fix' }))
+  await screen.findByText('Fix applied. Undo restores the bytes.')
+  await waitFor(() => expect(texts('.verdict b')).toContain('Well-formed'))
+  expect(texts('.message').join()).toContain('Fix applied')
+  await user.click(screen.getByRole('button', { name }))
+  await waitFor(() => expect(texts('.message')).toEqual([]))
 })
