@@ -68,6 +68,11 @@ export const createSelectionStore = () =>
 /** The selection of the page. */
 export const selectionStore = createSelectionStore()
 
+/** For a pointer that leaves, and for the wheel, which moves the hovered row away from under it. */
+export function endHover(): void {
+  if (selectionStore.getState().hovered) selectionStore.setState({ hovered: null })
+}
+
 /** The selected rows and bytes that only came with something else, such as an edit. */
 const incidental = new WeakSet<Selection | SelectedBytes>()
 

@@ -90,9 +90,35 @@ test('on a phone, the front page has its instruction above the figure, and the e
   await figure.getByText('"lab"').click()
   const explanation = figure.locator('.is-below-figure')
   await expect(explanation).toBeVisible()
+  await figure.evaluate((element) => element.scrollIntoView({ block: 'end' }))
   const parts = [figure.getByText('Change the client id'), figure.getByRole('grid'), explanation]
   const [instruction, fields, about] = await Promise.all(parts.map(async (part) => (await part.boundingBox())!))
   expect(instruction!.y).toBeLessThan(fields!.y)
   expect(about!.y).toBeGreaterThanOrEqual(fields!.y + fields!.height)
   expect(about!.width).toBe((await figure.boundingBox())!.width)
+})
+
+test('on a phone, a tap on the front page’s bytes shows their explanation, and moves nothing', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 700 })
+  await page.goto('')
+  const size = page.locator('.first-request [data-path=size]')
+  const before = (await size.boundingBox())!
+  await size.locator('.field-bytes').click()
+  const explanation = page.getByRole('region', { name: 'About this field' })
+  await expect(explanation.getByRole('heading').first()).toBeInViewport({ ratio: 1 })
+  expect(await size.boundingBox()).toEqual(before)
+  expect((await explanation.boundingBox())!.y).toBeGreaterThanOrEqual(before.y + before.height)
+})
+
+test('the side effects of an edit lose no digits', async ({ page }) => {
+  await page.setViewportSize({ width: 1100, height: 650 })
+  const path = 'body.TopicData[0].PartitionData[0].Records.batch[0].records[0].timestampDelta'
+  await openApi(page, 'Produce', '?v=9&values=example')
+  await row(page, 'request', path).locator('.row-value').click()
+  await page.keyboard.type('60')
+  const column = page.locator('.side-effects')
+  const effect = column.getByRole('listitem').filter({ hasText: 'maxTimestamp' }).locator('b')
+  await expect(effect).toHaveText('1772443800060')
+  const [outer, inner] = [(await column.boundingBox())!, (await effect.boundingBox())!]
+  expect(inner.x + inner.width).toBeLessThanOrEqual(outer.x + outer.width)
 })

@@ -60,7 +60,7 @@ export function StateValueView<Value>({ of, format = String, name, hidesBefore }
   return (
     <>
       {before !== undefined && hidesBefore !== true && (
-        <s translate="no" aria-hidden>
+        <s translate="no" aria-hidden data-negative={/^[-−]/.test(format(before)) || undefined}>
           {format(before)}
         </s>
       )}

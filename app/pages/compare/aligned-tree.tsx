@@ -16,7 +16,7 @@ import {
   plural,
 } from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
-import { selectionStore } from '../../document/selection.ts'
+import { endHover, selectionStore } from '../../document/selection.ts'
 import { ShownBytesProvider, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
 import { Twist } from '../../ui/icons.tsx'
 import { useView } from '../../ui/view-store.ts'
@@ -40,6 +40,7 @@ import { RowBytes } from '../../viewer/tree/row-bytes.tsx'
 import { SIZE_AND_HEADER_PATHS, summaryText } from '../../viewer/tree/row-summary.tsx'
 import { otherSlot, type Slot } from './comparison.ts'
 import type { ListedPairs } from './listed-pairs.ts'
+import { titleOfType } from '../../text/type-title.ts'
 
 const ROW_HEIGHT = 24
 /** How many rows stay in view above one that was chosen outside the list, to show its element. */
@@ -216,7 +217,8 @@ export function AlignedTree(props: AlignedTreeProps) {
       aria-description={KEYS}
       aria-activedescendant={active < 0 ? undefined : `aligned-${active}`}
       onKeyDown={onKeyDown}
-      onMouseLeave={() => selectionStore.setState({ hovered: null })}
+      onMouseLeave={endHover}
+      onWheel={endHover}
     >
       <EditorHostProvider value={host}>
         <Virtualizer ref={scroller} data={pairs} itemSize={ROW_HEIGHT} keepMounted={active < 0 ? [] : [active]}>
@@ -261,6 +263,7 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isReadOnly, isSel
     : isReadOnly
       ? findSecrets(layout)
       : documentSecrets(document.store.getState(), layout)
+  const type = isSizeAndHeader ? plural(end, 'byte') : (fieldWireType(shape) ?? labelType(shape))
   return (
     <div
       className={isSelected ? 'aligned-side is-selected' : 'aligned-side'}
@@ -284,8 +287,8 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isReadOnly, isSel
           {isSizeAndHeader ? 'Size and header' : name}
         </span>
       </span>
-      <span className="row-type" translate="no">
-        {isSizeAndHeader ? plural(end, 'byte') : (fieldWireType(shape) ?? labelType(shape))}
+      <span className="row-type" translate="no" title={titleOfType(type)}>
+        {type}
       </span>
       {isEditing ? (
         <FieldEditor

@@ -1,7 +1,7 @@
 /** The input for a value, with a note on its size or a message on why it does not fit. */
 import { useEffect, useId, type AriaAttributes, type ChangeEvent, type ReactNode } from 'react'
 import { MASK } from '../../../codec/index.ts'
-import { selectionStore } from '../../document/selection.ts'
+import { endHover } from '../../document/selection.ts'
 import type { FieldDraft } from './use-draft.ts'
 
 interface DraftFieldProps {
@@ -43,7 +43,7 @@ export function DraftField({
   const spellsNull = message === undefined && /^null$/i.test(text)
   const onChange = ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>): void => {
     // The inspector returns from the row under a resting pointer to the typed one.
-    selectionStore.setState({ hovered: null })
+    endHover()
     change(target.value)
   }
   const shared = {

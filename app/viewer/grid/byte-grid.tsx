@@ -12,7 +12,7 @@ import {
   useState,
 } from 'react'
 import { formatNumber, type Layout, type Range } from '../../../codec/index.ts'
-import { selectionStore, useSelection } from '../../document/selection.ts'
+import { endHover, selectionStore, useSelection } from '../../document/selection.ts'
 import { findAskedPath, useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { showRows } from '../../ui/show-rows.ts'
 import { isTyping } from '../editors/editor-host.ts'
@@ -212,9 +212,8 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
             pressedAt.current = { x: event.clientX, y: event.clientY, offset: offsetAt(event) }
           }}
           onPointerMove={onPointerMove}
-          onPointerLeave={() => {
-            selectionStore.getState().hover(id, null)
-          }}
+          onPointerLeave={endHover}
+          onWheel={endHover}
           onClick={onClick}
           onFocus={() => cursor.setState({ focused: true })}
           onBlur={() => cursor.setState({ focused: false })}

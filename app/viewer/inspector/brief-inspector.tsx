@@ -1,4 +1,5 @@
 /** The inspector's three columns for a field: its bytes, its encoding, and its meaning or what its edit changed. */
+import { useEffect, useRef } from 'react'
 import {
   elementName,
   formatQuantity,
@@ -9,6 +10,7 @@ import {
   secretsIn,
 } from '../../../codec/index.ts'
 import type { Fault } from '../../document/shown-bytes.ts'
+import { titleOfType } from '../../text/type-title.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { useView } from '../../ui/view-store.ts'
 import { Column, FaultChange, FaultColumns, SideEffectsColumn } from './column.tsx'
@@ -126,10 +128,28 @@ interface FigureInspectorProps extends Omit<InspectedNode, 'bytes'> {
   readonly label: string
 }
 
+/** Between a field and an explanation that has risen to it. */
+const FIELD_GAP_PX = 8
+
+/** What an explanation must not cover: the chosen field, its editor, and the fields that an edit has changed. */
+const UNCOVERED = '.field:is(.is-active, .is-changed), .field-editor *'
+
+/** On a phone, the explanation of a field that the visitor chose rises into the screen, as far as it has room. */
+function keepInSight(explanation: HTMLElement): void {
+  const figure = explanation.parentElement!
+  if (!figure.querySelector('.fields:focus-within')) return
+  const bottoms = [...figure.querySelectorAll(UNCOVERED)].map((one) => one.getBoundingClientRect().bottom)
+  const room = innerHeight - Math.max(0, ...bottoms) - FIELD_GAP_PX
+  explanation.style.setProperty('--sticky-bottom', `${Math.min(0, room - explanation.offsetHeight)}px`)
+  explanation.dataset['sticky'] = ''
+}
+
 /** The same below a figure. That shows the bytes, so the description takes their place. */
 export function FigureInspector({ layout, row, effects, label }: FigureInspectorProps) {
   const masked = useIsMasked(layout, row)
   const meaning = useMeaning(layout, row, masked)
+  const element = useRef<HTMLDivElement>(null)
+  useEffect(() => keepInSight(element.current!))
   const heading = (
     <>
       <b translate="no">{elementName(layout, row)}</b>{' '}
@@ -137,7 +157,7 @@ export function FigureInspector({ layout, row, effects, label }: FigureInspector
     </>
   )
   return (
-    <div className="inspector-brief is-below-figure" role="region" aria-label={label}>
+    <div ref={element} className="inspector-brief is-below-figure" role="region" aria-label={label}>
       <Column title={heading} className="node-meaning">
         <MeaningText {...meaning} />
       </Column>
@@ -159,7 +179,11 @@ function Encoding({ layout, row, masked }: MaskedNode) {
   const title = (
     <>
       {['none', 'struct'].includes(shape.code) ? 'Parts' : 'Encoding'}{' '}
-      {type !== '' && <code className="node-type">{type}</code>}
+      {type !== '' && (
+        <code className="node-type" title={titleOfType(type)}>
+          {type}
+        </code>
+      )}
     </>
   )
   const length = steps.reduce((sum, { about, text }) => sum + about.length + text.length + 4, sentences?.length ?? 0)

@@ -64,6 +64,8 @@ export function FaultChange({ before, after }: NonNullable<Fault['change']>) {
 const MAX_ALIGNED_EFFECTS = 6
 /** Three names of more characters do not fit side by side in a window of 1280 px. */
 const MAX_ALIGNED_NAME = 12
+/** The same for the old and the new value together, as those of a timestamp. */
+const MAX_ALIGNED_VALUES = 12
 
 interface SideEffectsProps {
   readonly effects: readonly SideEffect[]
@@ -76,7 +78,10 @@ export function SideEffectsColumn({ effects, isExpanded = false }: SideEffectsPr
     (sum, { name, before = '', after }) => sum + name.length + before.length + after.length,
     0,
   )
-  const isDense = effects.length > MAX_ALIGNED_EFFECTS || length > 100
+  const hasLongValue = effects.some(
+    ({ before = '', after, isChecksum }) => !isChecksum && before.length + after.length > MAX_ALIGNED_VALUES,
+  )
+  const isDense = effects.length > MAX_ALIGNED_EFFECTS || length > 100 || hasLongValue
   const hasLongName = effects.some(({ name }) => name.length > MAX_ALIGNED_NAME)
   return (
     <Column title={SIDE_EFFECTS_TITLE} className={isDense ? 'side-effects is-long' : 'side-effects'}>

@@ -6,8 +6,8 @@ export function describeEncoding(layout: Layout): string | undefined {
   const { schema, version, readAs, kind } = layout.subject
   if (schema && version !== undefined)
     return encodingRules(schema, readAs ?? version).flexible
-      ? 'Flexible: lengths are stored plus one, and every struct ends with tagged fields.'
-      : 'Not flexible: a length takes 2 or 4 bytes, and there are no tagged fields.'
+      ? 'Flexible: compact lengths are stored plus one, and every struct ends with tagged fields.'
+      : 'Not flexible: a classic length takes 2 or 4 bytes, and there are no tagged fields.'
   const role = kind === 'records' && layout.rowCount > 1 ? layout.shape(1).role : undefined
   if (role === 'batch')
     return 'The batch header has big-endian numbers of fixed size. The records use zigzag varints, which vary in size.'

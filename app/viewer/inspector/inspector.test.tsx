@@ -16,9 +16,9 @@ describe('the inspector', () => {
     const user = await renderApp(PRODUCE)
     const legend = within(screen.getByRole('list', { name: 'Legend' })).getAllByRole('listitem')
     expect(legend.slice(0, 6).map(textOf).join(', ')).toBe(
-      'frame size 4 B, header, request body, RecordBatch 61 B, Record 138 B, tagged_fields 4 B',
+      'frame size, header, request body, RecordBatch, Record, tagged_fields',
     )
-    expect(text()).toContain('Flexible: lengths are stored plus one')
+    expect(text()).toContain('Flexible: compact lengths are stored plus one')
     await user.click(within(inspector()).getByRole('button', { name: 'key' }))
     expect(selectionStore.getState().selected?.path).toBe(`${BATCH}.records[0].key`)
   })

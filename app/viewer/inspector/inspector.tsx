@@ -17,6 +17,7 @@ import { useView } from '../../ui/view-store.ts'
 import { rowCopies } from '../copy/copy-row.ts'
 import { NodeDetails } from './node-details.tsx'
 import { findSideEffects } from './side-effects.ts'
+import { titleOfType } from '../../text/type-title.ts'
 
 /** Buttons that copy a row's path, its value, or its bytes as hexadecimal. */
 function NodeCopies({ layout, row }: { readonly layout: Layout; readonly row: number }) {
@@ -125,7 +126,7 @@ function FullInspector({
         <Crumbs {...node} />
         <p>
           {type !== '' && (
-            <span className="node-type" translate="no">
+            <span className="node-type" translate="no" title={titleOfType(type)}>
               {type},{' '}
             </span>
           )}

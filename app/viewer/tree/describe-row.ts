@@ -92,14 +92,25 @@ const REPEATED_ROLES = new Set<Role>([
   'tag',
 ])
 
+function endsWithNoTags(layout: Layout, struct: number): boolean {
+  const last = layout.subtreeEnd(struct) - 1
+  return layout.shape(last).role === 'tagCount' && layout.parent(last) === struct && layout.value(last) === 0
+}
+
 /** The description of the schema's field, or of the part that the row plays. */
 function described(flat: FlatTree, entry: number, descriptions: Descriptions | null): string | undefined {
   const shape = flat.shape(entry)
+  const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
   const isBodyTagCount = flat.isCompact && shape.role === 'tagCount' && flat.parent(entry) < 0
-  if (isBodyTagCount && flat.layoutOf(entry).value(flat.row(entry)) === 0)
-    return 'The number of tagged fields. This version defines none, so it is 0.'
+  if (isBodyTagCount && layout.value(row) === 0) {
+    const definesSome = Boolean(layout.shape(layout.parent(row)).struct?.tagged.length)
+    return `The number of tagged fields.${definesSome ? '' : ' This version defines none, so it is 0.'}`
+  }
+  // The compact tree has no row for this byte.
+  if (flat.isCompact && shape.role === 'element' && flat.expanded(entry) === true && endsWithNoTags(layout, row))
+    return 'Ends with tagged_fields: none.'
   if (descriptions === null) return undefined
   if (REPEATED_ROLES.has(shape.role) || shape.words === 'records.length') return undefined
   if (shape.words === undefined && shape.role !== 'field') return undefined
-  return describeNode(flat.layoutOf(entry), flat.row(entry), descriptions)
+  return describeNode(layout, row, descriptions)
 }

@@ -2,6 +2,7 @@
 import { memo, type ReactElement } from 'react'
 import { hexDigits, isBroken, nameElement } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
+import { titleOfType } from '../../text/type-title.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { ignoreSecondClick } from '../editors/type-to-edit.ts'
 import { describeEntry } from './describe-row.ts'
@@ -114,7 +115,8 @@ export function TableHead({ flat, entry, marks }: TableHeadProps): ReactElement 
             translate="no"
             title={describeEntry(flat, entry + 1 + column, marks.descriptions).about}
           >
-            <Breakable name={field.name} /> {showsTypes && <small>{fieldType(field)}</small>}
+            <Breakable name={field.name} />{' '}
+            {showsTypes && <small title={titleOfType(fieldType(field))}>{fieldType(field)}</small>}
             <StepBadge step={stepOfEntry(flat, entry + 1 + column, marks)} />
           </span>
         ))}
