@@ -66,7 +66,7 @@ function rowSteps(schema: MessageSchema, { from, to }: VersionStep): NonNullable
     if (!added.has(label)) added.set(label, { kind: 'added', label })
     return added.get(label)!
   }
-  const encoded = { kind: 'encoded', label: `encoded differently in v${String(to)}` } as const
+  const encoded = { kind: 'encoded', label: `encoded differently from v${String(from)}` } as const
   return (layout, row, absent) => {
     const { role, field, struct } = layout.shape(row)
     const inSchema = schemaLocation(layout, row)
@@ -79,7 +79,7 @@ function rowSteps(schema: MessageSchema, { from, to }: VersionStep): NonNullable
     }
     // Dropped fields are noted on the row that held them: the message, an element or a struct.
     const gone = isMessage || role === 'element' || field?.type.kind === 'struct' ? dropped.get(path) : undefined
-    if (gone) return { kind: 'dropped', label: `without ${gone.join(', ')}` }
+    if (gone) return { kind: 'dropped', label: `v${from} also has ${gone.join(', ')}` }
     if (role !== 'field' || field === undefined) return undefined
     const own = changes.get(path)
     if (own?.some(isAddition)) return markAdded(field.schema.versions?.lo ?? to)

@@ -25,8 +25,8 @@ export function SharePage({ onClose }: { readonly onClose: () => void }) {
 
 /** A sentence that says what the link shows. */
 function describeLink(exchange: EditorExchange): string {
-  const edited = SIDES.filter(exchange.isEdited)
-  const what = edited.length === 0 ? FILLING_LABELS[exchange.store.getState().filling] : `your ${edited.join(' and ')}`
+  const own = SIDES.filter(exchange.hasOwnBytes)
+  const what = own.length === 0 ? FILLING_LABELS[exchange.store.getState().filling] : `your ${own.join(' and ')}`
   const { selected } = selectionStore.getState()
   const field = selected && withRowLabels(selected.path).replace(/^body\./, '')
   return `The link opens version ${exchange.version()} with ${what}${field ? ` and ${field} selected` : ''}.`

@@ -30,11 +30,11 @@ test('a frame that was opened in the editor is where undo stops, and where Reset
   const frame = '0000001c000300090000000100046d696e650002076f72646572730001000000'
   const user = await renderApp(`?paste#hex=${frame}`)
   await user.click(await screen.findByRole('button', { name: 'Open in editor' }))
-  await screen.findByRole('button', { name: 'Values: imported' })
+  await screen.findByRole('button', { name: 'Values: yours' })
   await user.keyboard('{Control>}z{/Control}')
   await expectHex('request', frame)
   await type(user, 'request', 'body.Topics[0].Name', 'abc')
-  await choose(user, await screen.findByRole('button', { name: 'Values: imported edited' }), 'Reset my edits')
+  await choose(user, await screen.findByRole('button', { name: 'Values: yours edited' }), 'Reset my edits')
   await expectHex('request', frame)
 })
 

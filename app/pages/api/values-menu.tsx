@@ -37,14 +37,14 @@ function findBodySample({ store, hasBodiesOf, hasEdits }: EditorExchange): Sampl
 }
 
 /** What the frames started from, and whether they were edited since. */
-function useValuesLabel(): { readonly kind: SampleKind | 'error' | 'imported'; readonly note?: string } {
+function useValuesLabel(): { readonly kind: SampleKind | 'error' | 'yours'; readonly note?: string } {
   const filling = useExchangeState((state) => state.filling)
-  const [isEdited, isError, isImported] = [useIsEdited(), useDerived(isErrorShown), useDerived(hasOpenedFrame)]
+  const [isEdited, isError, isOpened] = [useIsEdited(), useDerived(isErrorShown), useDerived(hasOpenedFrame)]
   const sample = useDerived(findBodySample)
   const isRequestEdited = useDerived((exchange) => exchange.isEdited('request'))
   if (isError) return { kind: 'error', ...(isRequestEdited && { note: 'edited' }) }
   if (sample) return { kind: sample }
-  return { kind: isImported ? 'imported' : filling, ...(isEdited && { note: 'edited' }) }
+  return { kind: isOpened ? 'yours' : filling, ...(isEdited && { note: 'edited' }) }
 }
 
 const NO_FAILURE_TEXTS: Readonly<Record<NoFailure, string>> = {

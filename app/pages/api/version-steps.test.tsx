@@ -14,15 +14,15 @@ test('rows that are new, gone or written in another way are marked until the nex
   const user = await renderApp('api/Fetch/?v=12')
   await chooseVersion(user, 13)
   await waitFor(() => expect(textOf(mark('body.Topics[0].TopicId'))).toBe('new in v13'))
-  await waitFor(() => expect(textOf(mark('body.Topics[0]'))).toBe('without Topic'))
+  await waitFor(() => expect(textOf(mark('body.Topics[0]'))).toBe('v12 also has Topic'))
   await waitFor(() => expect(findAll('.row-step', row('request', 'body.MaxWaitMs'))).toHaveLength(0))
   await type(user, 'request', 'body.MaxWaitMs', '500')
   await waitFor(() => expect(findAll('[data-side=request] .row-step')).toHaveLength(0))
 
   await renderApp('api/Fetch/?v=11')
   await chooseVersion(user, 12)
-  await waitFor(() => expect(textOf(mark('body.Topics'))).toBe('encoded differently in v12'))
-  await waitFor(() => expect(textOf(mark('body.Topics[0].Topic'))).toBe('encoded differently in v12'))
+  await waitFor(() => expect(textOf(mark('body.Topics'))).toBe('encoded differently from v11'))
+  await waitFor(() => expect(textOf(mark('body.Topics[0].Topic'))).toBe('encoded differently from v11'))
 })
 
 test('where the selected field is gone, what came in its place is selected, and the inspector says so', async () => {

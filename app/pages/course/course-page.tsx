@@ -135,7 +135,7 @@ function Continue({ progress }: { readonly progress: Progress }) {
 
 function describeKind({ kind, exercises = [] }: Unit): string {
   if (kind === 'exercises' || kind === 'stages') return `${exercises.length} ${kind}`
-  return { lesson: 'Lesson', chapter: 'Chapter', story: 'Story', project: 'Project' }[kind]
+  return { lesson: 'Lesson', chapter: 'Lesson', story: 'Story', project: 'Project' }[kind]
 }
 
 function describeLength({ id }: Unit): string | undefined {

@@ -18,7 +18,7 @@ it('"Open the whole frame" brings request and response, with the field of the st
   await user.click(link)
   await waitFor(() => expect([hex('request'), hex('response')]).toEqual(recorded))
   await waitFor(() => expect(selectionStore.getState().selected?.path).toMatch(/^body\.Assignments\[0\]/))
-  expect(valuesMenu().getAttribute('aria-label')).toBe('Values: imported')
+  expect(valuesMenu().getAttribute('aria-label')).toBe('Values: yours')
 })
 
 it('links to APIs open their examples', async () => {

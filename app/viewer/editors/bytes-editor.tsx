@@ -4,7 +4,7 @@ import { type NodeShape, type Value, plural } from '../../../codec/index.ts'
 import { useShownBytes } from '../../document/shown-bytes.ts'
 import { Choice, openChoices } from './choice.tsx'
 import { DraftField } from './draft-field.tsx'
-import { formatJson, isJsonContainer, restoreWhitespace } from './json-text.ts'
+import { formatJson, isJsonContainer, restoreWhitespace, STARTS_AS_JSON } from './json-text.ts'
 import type { Parsed } from './parse-text.ts'
 import { PartSteps } from './part-steps.tsx'
 import { BYTES_FORMS, bytesOfText, naturalForm, textOfBytes, type BytesForm } from './text-of-bytes.ts'
@@ -91,7 +91,10 @@ export function BytesEditor({ shape, path, label, value, isNull = false, isMaske
   }
   // The input moves only when it opens or its format changes, never during typing.
   const [opened, setOpened] = useState({ form, isWide: draft.text.length > MAX_INLINE_CHARS })
-  if (opened.form !== form) setOpened({ form, isWide: opened.isWide || draft.text.length > MAX_INLINE_CHARS })
+  if (form === 'JSON' && text.trim() !== '' && !STARTS_AS_JSON.test(text)) {
+    setForm('text')
+    setOpened({ ...opened, form: 'text' })
+  } else if (opened.form !== form) setOpened({ form, isWide: opened.isWide || draft.text.length > MAX_INLINE_CHARS })
   return (
     <span ref={element} className={opened.isWide ? 'editor is-wide' : 'editor'} onKeyDown={openChoices}>
       <DraftField

@@ -5,7 +5,7 @@
 
 /** Whitespace, then a string (perhaps still open), a punctuation mark, or any other word. */
 const TOKEN = /(\s*)("(?:[^"\\\n]|\\.)*"?|[{}[\],:]|[^\s{}[\],:"]+|$)/g
-const STARTS_AS_JSON = /^\s*[[{]/
+export const STARTS_AS_JSON = /^\s*[[{]/
 /** The deepest indentation. Without a limit, deeply nested JSON would grow quadratically. */
 const MAX_INDENT = 32
 

@@ -45,11 +45,11 @@ function metadataRequest(count: number): string {
 test.each([1, 3, 500])('Remove all leaves an array of %i empty, not null, as one step of undo', async (count) => {
   const user = await renderApp(`?paste#hex=${metadataRequest(count)}`)
   await user.click(await screen.findByRole('button', { name: 'Open in editor' }))
-  await screen.findByRole('button', { name: 'Values: imported' })
+  await screen.findByRole('button', { name: 'Values: yours' })
   act(() => selectionStore.getState().select('request', 'body.Topics', 'link'))
   await waitFor(() => row('request', 'body.Topics'))
   await rowMenu(user, 'request', 'body.Topics', 'Remove all')
   await expectHex('request', metadataRequest(0))
   await user.click(screen.getByRole('button', { name: 'Undo' }))
-  await screen.findByRole('button', { name: 'Values: imported' })
+  await screen.findByRole('button', { name: 'Values: yours' })
 })

@@ -10,7 +10,7 @@ const bothEncodings = (...fields: string[]): FigureRow[] => [
 
 export const CLASSIC: Chapter = {
   id: 'classic',
-  lead: 'Every string and array begins with its length. Kafka has two ways to write that length, and the version of the request decides which one is used.',
+  lead: 'Every string and array begins with its length. Flexible versions have compact lengths, and versions that are not flexible have classic ones.',
   ideas: [
     {
       heading: 'The same topic in both encodings',
