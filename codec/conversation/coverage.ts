@@ -2,7 +2,7 @@
 import { listSkipped, type SkippedCounts } from '../net/skipped.ts'
 import type { FrameList } from './frame-list.ts'
 import { formatCount } from '../bytes/quantities.ts'
-import { visibleText } from '../bytes/visible-text.ts'
+import { describeStrays, type StrayLines } from './stray-lines.ts'
 
 /** For each reason: its kind, and the singular and plural that follow a count. Programs depend on the names. */
 const CAVEATS = {
@@ -53,31 +53,7 @@ export type CoverageCounts = Readonly<CaveatCounts & SkippedCounts>
 /** What was read. Responses count if their API is known, and batches if they are in no frame, as in a log segment. */
 export type ReadCounts = Record<'requests' | 'responses' | 'batches' | 'records', number>
 
-/** The lines of a long log in which a word was not read as bytes, because it looks random. */
-export interface StrayLines {
-  readonly lines: number
-  /** How many of them have no frame either. These are also counted as `text-line`. */
-  readonly withoutFrame: number
-  /** From 1. */
-  readonly firstLine: number
-  /** The file that has this line, if several were read. */
-  readonly file?: string
-}
-
 export type Coverage = Readonly<ReadCounts & Record<Kind, CoverageCounts> & { strays?: StrayLines }>
-
-export function addStrays(first: StrayLines | undefined, later: StrayLines | undefined): StrayLines | undefined {
-  if (!first || !later) return first ?? later
-  return { ...first, lines: first.lines + later.lines, withoutFrame: first.withoutFrame + later.withoutFrame }
-}
-
-/** It never quotes a stray, which can be a token. */
-export function describeStrays({ lines, firstLine, file }: StrayLines): string {
-  const line = `line ${String(firstLine)}${file === undefined ? '' : ` of ${visibleText(file)}`}`
-  return lines === 1
-    ? `Not read: a stray in ${line}. It looks random, like a token or a hash. To read it, decode its line alone.`
-    : `Not read: strays in ${formatCount(lines, 'line')}, first in ${line}. They look random, like a token or a hash. To read one, decode its line alone.`
-}
 
 /** The other reasons of `SkippedCounts` are of the kind `skipped`. */
 const SKIPPED_KINDS: Readonly<Record<string, Kind>> = {

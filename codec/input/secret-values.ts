@@ -52,11 +52,3 @@ export function toLoneValue(value: Uint8Array, hasSecret: boolean): PrintedPart 
   const masked = hasSecret && { masked: { key: null, value: maskBytes(value, findValueSecrets(value)), headers: [] } }
   return { part: 'value', record: { ...record, ...masked } }
 }
-
-/** The paths for `withEchoes`: the root, if this key or value has a secret. */
-export function listSecretPaths(printed: PrintedPart | undefined): string[] {
-  const masked = printed?.record.masked
-  return masked && masked[printed.part] !== printed.record[printed.part] ? [ROOT_PATH] : []
-}
-
-export const ROOT_PATH = ''

@@ -18,7 +18,7 @@ import {
   type ParsedInput,
   type SkipReason,
 } from '../../input/parsed-input.ts'
-import { ROOT_PATH } from '../../input/secret-values.ts'
+import { ROOT_PATH } from '../../input/tools/printed-record.ts'
 import { SourceText } from '../../input/source-text.ts'
 import { Strays } from '../../input/strays.ts'
 import { textInBytes } from '../../input/text-in-bytes.ts'

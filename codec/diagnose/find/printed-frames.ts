@@ -3,8 +3,7 @@
  */
 import { uint16At } from '../../bytes/numbers.ts'
 import type { InputChunk } from '../../input/parsed-input.ts'
-import { listSecretPaths } from '../../input/secret-values.ts'
-import type { PrintedPart } from '../../input/tools/printed-record.ts'
+import { listSecretPaths, type PrintedPart } from '../../input/tools/printed-record.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { formatNamed, isMarkerKey, markerKeyIn, opened } from '../../frame/nested-formats.ts'

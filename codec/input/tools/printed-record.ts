@@ -67,3 +67,11 @@ export interface PrintedPart {
  */
 export const asShown = (record: PrintedRecord, showSecrets = false): PrintedRecord =>
   showSecrets || !record.masked ? record : { ...record, ...record.masked }
+
+/** The paths for `withEchoes`: the root, if this key or value has a secret. */
+export function listSecretPaths(printed: PrintedPart | undefined): string[] {
+  const masked = printed?.record.masked
+  return masked && masked[printed.part] !== printed.record[printed.part] ? [ROOT_PATH] : []
+}
+
+export const ROOT_PATH = ''

@@ -1,5 +1,5 @@
 /** Everything that a person can paste: dumps, logs of clients and brokers, frames as JSON Lines. */
-import { addStrays } from '../../conversation/coverage.ts'
+import { addStrays } from '../../conversation/stray-lines.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { LogClock } from '../../diagnose/find/log-timeline.ts'
 import type { TextExplanation } from '../../explain/explain-text.ts'
