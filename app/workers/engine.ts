@@ -15,8 +15,6 @@ import {
   findDamagedLines,
   findFrames,
   namesTopicIds,
-  FactReader,
-  FrameList,
   nameOpenVersions,
   formatDamagedLine,
   explainRefusedHex,
@@ -96,10 +94,12 @@ export async function readInput(
     frames.push(asMessage(frame))
     lister.add(frame, parsed)
   }
+  const passesNames = naming.size > 0 && naming.size < frames.length
+  const named = passesNames ? (await import('./with-topics.ts')).withTopics(frames, naming) : frames
   return {
     // The chunks are sent without their bytes, which the frames have.
     parsed: { ...parsed, chunks: parsed.chunks.map(({ bytes, ...chunk }) => ({ ...chunk, length: bytes.length })) },
-    frames: withPrecedents(withTopics(frames, naming)),
+    frames: withPrecedents(named),
     ...ofText,
     items: lister.list(),
     client: recogniseClient(source.text.slice(0, CLIENT_SAMPLE_LENGTH)),
@@ -112,16 +112,6 @@ export async function readInput(
       ),
     hasSecrets,
   }
-}
-
-/** Gives the other frames what those at the indices in `naming` say of their topics, whichever come first. */
-function withTopics(frames: readonly FoundFrame[], naming: ReadonlySet<number>): readonly FoundFrame[] {
-  if (naming.size === 0 || naming.size === frames.length) return frames
-  const reader = new FactReader(new FrameList())
-  // The values of a malformed frame can be misread.
-  for (const index of naming) if (frames[index]!.worst !== 'error') reader.learn(frames[index]!)
-  const topics = { names: reader.topics.names, partitionCounts: reader.topics.partitionCounts }
-  return frames.map((frame, index) => (naming.has(index) ? frame : { ...frame, topics }))
 }
 
 /** A record that is shown alone must know, as its table does, that the others of its topic have a registry's prefix. */
