@@ -46,6 +46,12 @@ function expectRestored({ bytes, known }: SoundFrame, right: SoundFrame) {
   return { ...diagnosis, best: best! }
 }
 
+it.each([0, 1, 7])('does not read the int16 of partition %i and half a null as one partition', (partition) => {
+  const short = concat([hex(`0000 00000001 ${ORDERS} 00000001`), Uint8Array.of(0, partition), hex(NULL)])
+  const { best } = expectRestored(syncing([short]), syncing([assignment([partition], NULL)]))
+  expect(best.code).toBe('integer-width')
+})
+
 describe('an assignment without UserData', () => {
   const known = { side: 'response', apiKey: 14, version: 5 } as const
   const response = (value: Uint8Array): SoundFrame => ({

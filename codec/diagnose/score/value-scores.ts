@@ -51,6 +51,10 @@ function scoreInt16(name: string, value: number): number {
       : INT16_SCORES.large
 }
 
+/** As when an int16 and the start of a null are read as one number. */
+const endsInMinusOne = (value: number): boolean => (value & 0xffff) === 0xffff
+const USES_ALL_16_BITS = /(?:Port|Bytes)$/
+
 function scoreInt32(name: string, value: number): number {
   // Correlation ids are counted from 0 for each connection.
   if (name === 'correlationId') return value >= 0 && value < 65536 ? 0 : INT32_SCORES.oddCorrelationId
@@ -61,6 +65,7 @@ function scoreInt32(name: string, value: number): number {
   if (value === -1) return INT32_SCORES.minusOne
   if (value === 0x7fffffff || value === -0x80000000) return INT32_SCORES.extreme
   if (value < -2 || value > WEEK_MS) return INT32_SCORES.outOfRange
+  if (endsInMinusOne(value) && !USES_ALL_16_BITS.test(name)) return INT32_SCORES.twoFields
   if (isShifted(value) && name.endsWith('Bytes')) return INT32_SCORES.roundByteCount
   if (isShifted(value)) return value < 65536 ? INT32_SCORES.shiftedSmall : INT32_SCORES.shiftedLarge
   return value < 65536 || value % 1000 === 0 ? INT32_SCORES.usual : INT32_SCORES.large
