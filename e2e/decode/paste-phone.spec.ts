@@ -30,7 +30,7 @@ test('a cause leads to its field', async ({ page }) => {
   await expect(page.getByRole('tree').locator('[data-path="body.ApiKeys"]')).toHaveAttribute('aria-selected', 'true')
 })
 
-test('the other explanations scroll by themselves, and leave the bytes their room', async ({ page }) => {
+test('the other explanations scroll with the pane, and leave the bytes their room', async ({ page }) => {
   await paste(page, BROKEN)
   await diagnosis(page)
     .getByText(/other explanation/)
@@ -38,7 +38,7 @@ test('the other explanations scroll by themselves, and leave the bytes their roo
   const last = diagnosis(page).getByRole('button').last()
   await last.scrollIntoViewIfNeeded()
   await expect(last).toBeInViewport({ ratio: 1 })
-  expect(await diagnosis(page).evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0)
+  expect(await diagnosis(page).evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0)
   expect((await page.locator('.is-current .parts').boundingBox())!.height).toBeGreaterThan(200)
 })
 
