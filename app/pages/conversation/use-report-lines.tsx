@@ -58,6 +58,10 @@ interface LineOptions extends ReportOptions {
   readonly showsLabels: boolean
 }
 
+/** A note, such as a broker's reaction, says more than a label. */
+const hasRoomForLabel = (verdict: JudgedFrame['verdict']): boolean =>
+  verdict === WELL_FORMED || (verdict.level === 'warning' && !verdict.note)
+
 /** The frames with their lines, and the report of the current one. */
 export function useReportLines(frames: readonly JudgedFrame[], { current, isBoth, showsLabels }: LineOptions) {
   const [first, last] = [useReport(frames[0]!), useReport(frames.at(-1)!)]
@@ -67,8 +71,7 @@ export function useReportLines(frames: readonly JudgedFrame[], { current, isBoth
         const report = index === 0 ? first : last
         if (!report || (!isBoth && index !== current)) return frame
         const unusual = nameUnusual(report)
-        const isWarning = frame.verdict.level === 'warning'
-        const hasLabel = showsLabels && frame.isGuess !== true && (isBoth || frame.verdict === WELL_FORMED || isWarning)
+        const hasLabel = showsLabels && frame.isGuess !== true && (isBoth || hasRoomForLabel(frame.verdict))
         if (!unusual && !hasLabel) return frame
         const verdict = unusual ? withReport(frame, report, isBoth) : frame.verdict
         const line = (
