@@ -96,7 +96,7 @@ const INPUTS = [
   ['segments without their folder', 1200, writeSegments(() => '')],
   ['members of a classic group', 500, writeGroup(listClassicSteps)],
   ['members of a consumer group', 500, writeGroup(listConsumerSteps)],
-  ['rebalances', 3000, writeGroup(listRebalances, 1), 'frames --format mermaid'],
+  ['rebalances', 3000, writeGroup(listRebalances, 1), 'frames --format mermaid --finding rebalance-loop-1'],
 ]
 
 export async function rows() {
