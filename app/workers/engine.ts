@@ -95,6 +95,7 @@ export async function readInput(
     lister.add(frame, parsed)
   }
   const passesNames = naming.size > 0 && naming.size < frames.length
+  // oxlint-disable-next-line wirescope/guarded-import -- the page runs the whole job in loadCode
   const named = passesNames ? (await import('./with-topics.ts')).withTopics(frames, naming) : frames
   return {
     // The chunks are sent without their bytes, which the frames have.
