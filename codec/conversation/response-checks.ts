@@ -24,9 +24,9 @@ export interface ListedMismatch extends Pick<ResponseMismatch, 'title' | 'rule' 
  */
 const MAX_BUDGET = 5000
 const REFILL_PER_SECOND = 50
-/** Without a budget, one in this many exchanges of each API is checked. */
+/** Without a budget, one in this many exchanges of each API is checked. Order and ids are always checked. */
 const SAMPLE_INTERVAL = 500
-/** An exchange with many partitions counts as several. */
+/** An exchange with many partitions or batches counts as several. */
 const ROWS_PER_EXCHANGE = 500
 /** Requests that never get a response, as with acks=0, must not pile up. */
 const MAX_PENDING_BYTES = 16 << 20
@@ -222,7 +222,10 @@ export class OrderChecker {
     )
   }
 
-  /** Whether the input must have a response to this request. Produce needs none with acks=0. */
+  /**
+   * Whether the input must have a response to this request. Produce needs none with acks=0. A capture that Wirescope
+   * saved may be filtered, so there a skipped response counts only if its API never gets one.
+   */
   #needsResponse(request: number): boolean {
     const apiKey = this.list.apiKey(request)
     if (apiKey === API.Produce) return false

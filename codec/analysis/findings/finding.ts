@@ -31,7 +31,7 @@ export interface Likeness {
   readonly kind?: string
   /** Where the fault lies, such as a group or a transaction; undefined if that is unknown. */
   readonly origin?: unknown
-  /** The time that is compared, if not that of the result, and the longest gap to the next. */
+  /** The time that is compared, if not that of the result, and the longest gap to the next: by default 15 s. */
   readonly span?: Span
   readonly maxGap?: Micros
   /** Whether results that join show one event, as waits behind a transaction do. All then get the cause of the longest. */

@@ -41,7 +41,7 @@ export interface SharedAddress {
 
 export interface BrokerIdentity {
   readonly id: number | null
-  /** Equal for the listeners of one broker. */
+  /** Equal for the listeners of one broker, which have the same cluster and node id. */
   readonly key: string
 }
 

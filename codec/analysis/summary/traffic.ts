@@ -144,6 +144,7 @@ class Sums {
     const median = this.#latencies.percentile(50)
     const longPollShare = this.#longPolls / (this.#longPolls + this.#latencies.count)
     if (median === null || longPollShare > MAX_LONG_POLL_SHARE) return null
+    // Long polls are the majority, and on average quicker than that median.
     const areMostFaster = longPollShare > 0.5 && this.#longPollTime / this.#longPolls < median * 1000
     return areMostFaster ? null : median
   }

@@ -164,7 +164,10 @@ const isPlain = ({ printed, frame }: InputChunk): boolean => !printed && !frame
 
 const WORDS: readonly SkipReason[] = ['code', 'prose', 'words-around-a-dump']
 
-/** Programs print a key or value among words, or shorten it. What a side of a connection sent is neither. */
+/**
+ * Programs print a key or value among words, or shorten it. So there, bytes that spell plain text are a key or value.
+ * What a side of a connection sent is neither.
+ */
 function mayBePrintedValue({ connection, direction, isGuess, holes }: InputChunk, hasWords: boolean): boolean {
   const wasSent = connection !== undefined || typeof direction === 'number'
   return !wasSent && (hasWords || isGuess === true || holes.length > 0)

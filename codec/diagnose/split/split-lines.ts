@@ -4,6 +4,8 @@
  *
  *     00000013 0012 0000 00000001 0005 68656c6c6f    the size is 4 too large
  *     0000000f 0012 0000 00000002 0005 68656c6c6f    begins a frame, by its header
+ *
+ * If a request and its response are both broken, the response is found by its correlation id.
  */
 import { int32At } from '../../bytes/numbers.ts'
 import { decodePlain } from '../../frame/decode.ts'

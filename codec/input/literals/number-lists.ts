@@ -216,7 +216,7 @@ function isPacked(text: string, list: NumberList): boolean {
   return PACK_CALL.test(text)
 }
 
-/** Whether values have a version, a small int32 and a string. A list of partitions or brokers never repeats 0. */
+/** Whether values look like an assignment: a version, a small int32 and a string. A list of partitions or brokers never repeats 0. */
 function looksSerialised(bytes: Uint8Array): boolean {
   const hasSmallInt32 = bytes.some((byte, at) => byte === 0 && bytes[at + 1] === 0 && bytes[at + 2] === 0)
   return bytes[0] === 0 && hasSmallInt32 && hasString(bytes)

@@ -1,4 +1,7 @@
-/** Tells ids and counted things from bytes, by the word before them and by their values. Proof overrules all of this. */
+/**
+ * Tells ids and counted things from bytes, by the word before them and by their values. Proof overrules all of this.
+ * The readers do not take dates, times, ports or secrets for bytes either.
+ */
 
 const LABEL_LENGTH = 40
 const labelAt = (text: string, at: number): string => text.slice(Math.max(0, at - LABEL_LENGTH), at)

@@ -84,7 +84,10 @@ function checkProgress({ asked, response }: Pair, batch: Batch, report: Report):
     })
 }
 
-/** Kafka notes the limits one by one, and then reads the records. In between, the log can grow by whole batches. */
+/**
+ * Kafka notes the limits one by one, and then reads the records. In between, the log can grow by whole batches. For a
+ * single response, a likely race is a remark with both readings, and an unlikely one is a warning.
+ */
 function judgeRace(limit: number, batches: readonly Batch[]): Breach['race'] {
   if (!batches.some(({ first }) => first === limit)) return undefined
   // Only the very first batch of a log can race with 0, which is also what a forgotten field holds.

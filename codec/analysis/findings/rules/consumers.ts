@@ -230,6 +230,7 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
     // A wait whose producer is known is the most useful example.
     alike: {
       ...allClients('waited behind an open transaction', owner),
+      // Waits behind one transaction overlap.
       maxGap: 0,
       hasOneCause: true,
       ...(owner && { weight: Infinity }),

@@ -300,6 +300,7 @@ function describeOverreach({ list }: ClusterModel, all: readonly Overreach[]): R
     severity: 'warning',
     outcome: 'open',
     subject: { kind: 'partition', name: partition.name },
+    // A group's early commits are joined at any distance.
     alike: { ...allClients('committed records before receiving them', groupOf(reader)), maxGap: Infinity },
     what: `${client.name} committed offset ${offset} of ${partition.name} when it had only received the records before ${position.value}.${alsoIn('committed ahead', all, reader)} After a restart or rebalance, the group would skip the rest.`,
     advice: 'Commit the offset after the last record that was processed, for the partition that it came from.',

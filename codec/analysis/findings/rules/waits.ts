@@ -129,6 +129,7 @@ function describeSlowRequest(model: ClusterModel, delay: Delay): RuleResult {
     ...describeDelay(model, delay),
     alike: {
       ...allClients('got late responses, while other requests got theirs in time'),
+      // Slow requests are one incident only within 5 s.
       maxGap: EFFECT_MARGIN_MICROS,
     },
     what: `${apisOf(waits)} of ${clientsOf(waits)} took ${formatDelay(delay)} at ${brokersOf(model, waits)}${formatRepeats(delay)}, while other requests there got their responses in time.`,
