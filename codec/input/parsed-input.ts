@@ -178,6 +178,8 @@ export interface InputChunk extends InputContext {
    * @internal
    */
   readonly hasSizeFromText?: true
+  /** @internal Whether a log gives it as an application's data, and nothing in it suggests a frame. */
+  readonly isData?: true
   /** @internal Whether it is a string whose text shows a secret. */
   readonly hasSecret?: true
   /** @internal Whether its JSON has fields that contradict its `hex`. */

@@ -33,7 +33,7 @@ import type { FindOptions, FoundFrame, FoundInput, StopSignal } from './found-fr
 import { contextOf, inspectNested, RequestsOfOtherForms } from './frame-context.ts'
 import { preferJoinedFields } from './joined-fields.ts'
 import { LoggedFrames } from './logged-frames.ts'
-import { textAsValue, withoutRecordsLength, withRecordsLength, withReplacements } from './unframed.ts'
+import { literalAsValue, withoutRecordsLength, withRecordsLength, withReplacements } from './unframed.ts'
 import { toPrintedFrame } from './printed-frames.ts'
 
 /**
@@ -153,7 +153,7 @@ export class FrameFinder {
       for (; !step.found; step = identified.next().value!) yield step
       if (request) pending.cancel(id, request)
       onProgress?.({ stage: 'frames', done, total: parts.length })
-      const found = mayBePrintedValue(chunk, hasWords) ? textAsValue(step.found) : step.found
+      const found = mayBePrintedValue(chunk, hasWords) ? literalAsValue(step.found, chunk) : step.found
       const frame = { ...frameOf(found, chunk, spec, this.#secrets), start: part.start + recordsLengthWidth, reads }
       yield { frame: this.#otherForms.track(frame, this.#state.count - 1, form), steps: step.steps }
     }

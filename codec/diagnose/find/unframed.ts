@@ -2,7 +2,7 @@
 import { spliced } from '../../bytes/byte-arrays.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
-import type { FrameSpec } from '../../frame/frame-spec.ts'
+import { type FrameSpec, isFrame, UNRECOGNISED_FORMAT } from '../../frame/frame-spec.ts'
 import type { InputChunk } from '../../input/parsed-input.ts'
 import { NO_SCHEMAS } from '../../nested/values/types.ts'
 import { RECORD_VALUE } from '../../nested/values/value-rows.ts'
@@ -20,10 +20,15 @@ export function withRecordsLength(chunk: InputChunk, { format = 'recordset' }: P
 export const withoutRecordsLength = (chunk: InputChunk): InputChunk =>
   chunk.recordsLengthWidth === undefined ? chunk : { ...chunk, bytes: chunk.bytes.subarray(chunk.recordsLengthWidth) }
 
-/** Text that an exception or a traceback prints as a literal is a key or value. It was not sent to a Kafka port. */
-export function textAsValue(found: Identified): Identified {
-  const { chunk, start, end, foreign } = found.frame
-  if (foreign?.protocol !== 'text') return found
+/**
+ * Text that an exception or a traceback prints as a literal is a key or value. It was not sent to a Kafka port. So are
+ * bytes that a log gives as data, if they would otherwise be nothing, or only a guess at a frame.
+ */
+export function literalAsValue(found: Identified, { isData }: InputChunk): Identified {
+  const { chunk, start, end, foreign, format, sure } = found.frame
+  const isUnexplained = format === UNRECOGNISED_FORMAT || (isFrame({ format }) && !sure)
+  const isValue = foreign ? foreign.protocol === 'text' : isData === true && isUnexplained
+  if (!isValue) return found
   return { frame: { chunk, start, end, format: `reading:${RECORD_VALUE}`, sure: false, candidates: [] } }
 }
 

@@ -24,8 +24,10 @@ const OPENINGS = [
   String.raw`\b(?:[bBrR]{1,2}(?=\\*["'])|new |0x|u?(?:byte|int8)\b|u8\b|\d{1,9}\))`,
   String.raw`(?:Slow|Fast)?Buffer |type\W{1,12}Buffer\W{1,12}data|0\\?":`,
 ]
+const behindLabel = (labels: string): RegExp => new RegExp(`(?<=(?:${labels})(?:${OPENINGS.join('|')}){1,24})`, 'iy')
 /** Other labels of bytes, such as "got" and "key", also stand before tokens. */
-const VALUE_LABEL = new RegExp(`(?<=(?:payload|value|body|bytes|frame|hex)(?:${OPENINGS.join('|')}){1,24})`, 'iy')
+const VALUE_LABEL = behindLabel('payload|value|body|bytes|frame|hex')
+const DATA_LABEL = behindLabel('payload|value')
 const COUNTED_LABEL = new RegExp(
   `(?:partitions?|replicas?|isr|ids|nodes|brokers|leaders?|voters|observers|offsets|ports|versions|epochs|codes|keys|sizes|counts|latenc\\w+|assign\\w+|lags?)${TO_VALUE}`,
   'i',
@@ -38,9 +40,14 @@ export const isLabelledAsId = (text: string, at: number): boolean => ID_LABEL.te
 export const isLabelledAsBytes = (text: string, at: number): boolean => BYTES_LABEL.test(labelAt(text, at))
 
 /** Whether the word before an offset calls it a value or a frame, whatever literal holds it. */
-export function isLabelledAsValue(text: string, at: number): boolean {
-  VALUE_LABEL.lastIndex = at
-  return VALUE_LABEL.test(text)
+export const isLabelledAsValue = (text: string, at: number): boolean => matchesAt(VALUE_LABEL, text, at)
+
+/** The same for the words that name an application's data. */
+export const isLabelledAsData = (text: string, at: number): boolean => matchesAt(DATA_LABEL, text, at)
+
+function matchesAt(label: RegExp, text: string, at: number): boolean {
+  label.lastIndex = at
+  return label.test(text)
 }
 
 /** Whether the list at an offset has numbers of partitions, brokers or the like. */
