@@ -13,7 +13,7 @@ jobs:
   build:
     runs-on: ubuntu-latest
     # As .ci/run expects it: root, and a Chromium among the packages of the system.
-    container: node:20-bookworm
+    container: node:24-bookworm
     timeout-minutes: 180
     permissions:
       contents: read

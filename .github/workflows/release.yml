@@ -9,7 +9,7 @@ jobs:
   test:
     runs-on: ubuntu-latest
     # As .ci/run expects it: root, and a Chromium among the packages of the system.
-    container: node:20-bookworm
+    container: node:24-bookworm
     timeout-minutes: 180
     permissions:
       contents: read
@@ -31,7 +31,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 24
       - name: Check the version, and take its notes from the changelog
         run: |
           version=$(node -p "require('./package.json').version")
