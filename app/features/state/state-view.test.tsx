@@ -64,6 +64,18 @@ it('says which batch a response is for while several are in flight, and names er
   ])
 })
 
+it.each([
+  [9007199254740991n, '9007199254740991'],
+  [6702933560288305398n, '≈6.703e+18'],
+])('gives no wrong digit of the producer id %s', async (producerId, shown) => {
+  const scene = new Scene()
+  const batch = { producerId, producerEpoch: 0, baseSequence: 0, records: [{ key: null, value: null }] }
+  const partitionData = [{ records: await encodeRecords([batch]) }]
+  scene.connect().send(0, 'Produce v9', { acks: -1, topicData: [{ name: 'orders', partitionData }] })
+  show(scene, 0)
+  expect(screen.getByText('Producer id').nextElementSibling?.textContent).toBe(shown)
+})
+
 it('has one sentence for many compacted batches', async () => {
   const scene = new Scene()
   const batches = Array.from({ length: 7 }, (_, i) =>

@@ -1,6 +1,7 @@
 /** Renders the cluster's state after a step. It gets plain data, so that captures and stories can share it. */
 import {
   errorName,
+  formatId,
   type PartitionRef,
   type ProducerView,
   type QuorumView,
@@ -135,7 +136,7 @@ function ProducerPart(producer: ProducerView & { readonly note: string } & Pick<
       <Figures
         figures={{
           State: isTransactional && <StateValueView of={state} />,
-          'Producer id': <StateValueView of={producerId} />,
+          'Producer id': <StateValueView of={producerId} format={formatId} />,
           Epoch: <StateValueView of={epoch} />,
           Partitions: Boolean(partitions?.value.length) && (
             <StateValueView of={partitions} format={(names) => visibleText(formatFirstNames(names))} hidesBefore />

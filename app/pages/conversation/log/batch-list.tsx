@@ -1,6 +1,13 @@
 /** The Batches tab: the offset strip of a partition, and the list that exchanges use, with the rows of a log. */
 import { createContext, type CSSProperties, memo, useCallback, useContext, useState } from 'react'
-import { formatCount, formatSize, formatTimestamp, type OffsetRange, visibleText } from '../../../../codec/index.ts'
+import {
+  formatCount,
+  formatId,
+  formatSize,
+  formatTimestamp,
+  type OffsetRange,
+  visibleText,
+} from '../../../../codec/index.ts'
 import { Phrase } from '../../../ui/phrase.tsx'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import type { ShowSource } from '../../../features/state/state-value.tsx'
@@ -125,7 +132,8 @@ export function LogStrip({
   )
 }
 
-const formatKnown = (value: number | undefined): string => (value === undefined ? '' : value < 0 ? '–' : String(value))
+const formatKnown = (value: number | undefined): string =>
+  value === undefined ? '' : value < 0 ? '–' : formatId(value)
 
 const BatchRow = memo(function BatchRow({ row, index, count, top, isSelected, onOpen }: RowProps) {
   const conversation = useConversation()
