@@ -82,6 +82,15 @@ describe('an opened frame', () => {
     expect([exchange.version(), bytesOf(exchange), exchange.hasEdits()]).toEqual([4, MINE.bytes, false])
   })
 
+  it.each([1, 3, 500])('gets no value of the example in a newer version, with %i partitions', (count) => {
+    const api = getApi('OffsetCommit')!
+    const partitions = Array.from({ length: count }, (_, partitionIndex) => ({ partitionIndex, committedOffset: 5n }))
+    const body = { groupId: 'pay', topics: [{ name: 'bills', partitions }] }
+    const exchange = open(api, 4, requestOf(api, 4, body))
+    for (const version of [6, 8]) exchange.setVersion(version)
+    expect(bytesOf(exchange)).toEqual(requestOf(api, 8, body).bytes)
+  })
+
   it('gives way to the example, until that is undone', async () => {
     const exchange = open(HEARTBEAT, 4, MINE)
     await set(exchange, 'body.GroupId', 'ship')

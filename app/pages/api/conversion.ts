@@ -34,6 +34,7 @@ export type Conversions = Readonly<Partial<Record<Side, Conversion>>>
 interface Subject {
   readonly api: ApiInfo
   readonly side: Side
+  readonly usesDefaults?: boolean
 }
 
 /** Converts a frame to the version of `fallback`. `previous` led to the frame, before any edits. */
