@@ -92,7 +92,8 @@ export function composeSplices(first: readonly Splice[], second: readonly Splice
       end = Math.max(end, range.end)
       before += range.before
       after += range.after
-    } while (i < ranges.length && ranges[i]!.start < end)
+      // Bytes that are put where the first round has removed some are one change with that.
+    } while (i < ranges.length && (ranges[i]!.start < end || byOffset(ranges[i]!, ranges[i - 1]!) === 0))
     changes.push({ start, end: end - before, bytes: result.slice(from, end + after) })
   }
   return changes

@@ -2,15 +2,16 @@
  * Hypotheses: the bytes are another version of the same API, or its other side; a metadata record has a wrong frame
  * version.
  */
+import type { Splice } from '../../bytes/byte-arrays.ts'
 import { ERROR } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
-import { messageOf } from '../../frame/header.ts'
+import { messageOf, planHeader } from '../../frame/header.ts'
 import { encodeBody } from '../../message/encode.ts'
 import { plainSample } from '../../message/sample.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import { int16Bytes } from './change-bytes.ts'
 import type { FixAttempt, Probe } from './probe.ts'
-import { hasHeader, isFrame } from '../../frame/frame-spec.ts'
+import { type FrameSpec, hasHeader, isFrame, usualHeaderVersion } from '../../frame/frame-spec.ts'
 import { resolvedSpec } from './header.ts'
 import { uvarintAt } from '../../bytes/varint.ts'
 
@@ -46,28 +47,44 @@ export function* otherVersion(probe: Probe): Iterable<FixAttempt> {
     if (version === spec.version) continue
     const facts = { asked: spec.version ?? 'none', version }
     const body = probe.bodyStart
+    const other = { ...spec, version, headerVersion: undefined }
+    // Many encoders choose the header by the version that they mean, in other code than the body.
+    const headerTags = body < 0 ? undefined : changeHeaderTags(probe, spec, other)
     if (isInHeader) {
       if (probe.bytes.length < at + 2) return
-      yield {
-        code: 'other-version',
-        evidence: 'fit',
-        spec: { ...spec, version, headerVersion: undefined },
-        changes: [{ start: at, end: at + 2, bytes: int16Bytes(version) }],
-        at: { offset: at, end: at + 2, path: 'header.apiVersion' },
-        facts,
-      }
+      const change = { start: at, end: at + 2, bytes: int16Bytes(version) }
+      const location = { offset: at, end: at + 2, path: 'header.apiVersion' }
+      const attempt = { code: 'other-version', evidence: 'fit', spec: other, at: location } as const
+      yield { ...attempt, changes: [change], facts }
+      if (headerTags)
+        yield {
+          ...attempt,
+          changes: [change, headerTags],
+          facts: { ...facts, headerTags: headerTags.bytes.length > 0 ? 'add' : 'remove' },
+        }
     } else {
       const refused = version === 0 && side === 'response' && startsWithUnsupported(probe, body)
-      yield {
+      const attempt = {
         code: refused ? 'error-35-v0' : 'other-version',
         evidence: refused ? undefined : 'fit',
-        spec: { ...spec, version, headerVersion: undefined },
         asIs: true,
         at: { offset: Math.max(0, body), end: probe.bytes.length, path: 'body' },
         facts,
-      }
+      } as const
+      yield { ...attempt, spec: other }
+      if (headerTags && !refused) yield { ...attempt, spec: { ...other, headerVersion: usualHeaderVersion(spec) } }
     }
   }
+}
+
+/** Turns a header that is right for the stated version into that of the other, if only an empty tag buffer differs. */
+function changeHeaderTags({ bytes, bodyStart }: Probe, stated: FrameSpec, other: FrameSpec): Splice | undefined {
+  if (!hasHeader(stated) || stated.version === undefined || stated.headerVersion !== undefined) return undefined
+  const hasTags = (spec: FrameSpec): boolean =>
+    planHeader(spec.side ?? 'request', usualHeaderVersion(spec)).root.flexible
+  if (hasTags(stated) === hasTags(other)) return undefined
+  if (hasTags(other)) return { start: bodyStart, end: bodyStart, bytes: Uint8Array.of(0) }
+  return bytes[bodyStart - 1] === 0 ? { start: bodyStart - 1, end: bodyStart, bytes: new Uint8Array(0) } : undefined
 }
 
 const startsWithUnsupported = (probe: Probe, body: number): boolean =>

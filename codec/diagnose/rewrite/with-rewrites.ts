@@ -20,7 +20,8 @@ export const isOtherLayout = ({ code, side, fix }: Explanation): boolean =>
 /** The bytes as an explanation reads them, after its fix if it has one. */
 export function decodeAsExplained(bytes: Uint8Array, explanation: Explanation): Layout {
   const { fix, fixedSpec = explanation } = explanation
-  return decodePlain(fix ? spliced(bytes, fix.changes) : bytes, { ...bareSpec(fixedSpec), headerVersion: undefined })
+  if (!fix) return decodePlain(bytes, bareSpec(explanation))
+  return decodePlain(spliced(bytes, fix.changes), { ...bareSpec(fixedSpec), headerVersion: undefined })
 }
 
 /** `misread` is the frame, decoded in the version that it should have. `request` is that of a response. */

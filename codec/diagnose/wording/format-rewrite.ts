@@ -61,9 +61,13 @@ const instructRewrite = (start: string, rewrite: Rewrite): string =>
 export const formatRewrite = (rewrite: Rewrite): string => instructRewrite('Or keep the header, and write', rewrite)
 
 /** The advice on another version's layout, with its rewrite, or with why there is none. */
-export function withRewriteAdvice(advice: Advice, { fix, rewrite, noRewrite, version = 0 }: Explanation): Advice {
+export function withRewriteAdvice(
+  advice: Advice,
+  { fix, rewrite, noRewrite, facts, version = 0 }: Explanation,
+): Advice {
   const { text } = advice
-  const ofHeader = `Write v${version} in the header, and expect the response as v${version}.`
+  const ofTags = facts.headerTags === undefined ? '' : ` ${facts.headerTags} its tag buffer,`
+  const ofHeader = `Write v${version} in the header,${ofTags} and expect the response as v${version}.`
   if (rewrite) return { text, remedy: fix ? ofHeader : instructRewrite('Write', rewrite) }
   if (!noRewrite) return advice
   const obstacle = describeObstacle(noRewrite, version)
