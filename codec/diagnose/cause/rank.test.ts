@@ -147,6 +147,32 @@ it.each([1, 3, 500])('gives the right bytes for %i offsets in v5 that were reque
   expect(explain(offsets(5, count).bytes, askOffsets(4, count))[0]!.fixed).toEqual(offsets(4, count).bytes)
 })
 
+it.each([1, 3, 500])('leads with the extra field of %i offsets if their version cannot be rewritten', (count) => {
+  const partitions = repeat(count, (partitionIndex) => ({
+    partitionIndex,
+    committedOffset: 1200n,
+    committedLeaderEpoch: 5,
+    metadata: '',
+  }))
+  const { bytes } = layOut(API, 'response', 5, { topics: [{ name: 'yarns', partitions }] })
+  const [first, second] = explain(bytes, askOffsets(4, count))
+  expect(first).toMatchObject({ explanation: { code: 'field-surplus' }, fixed: offsets(4, count).bytes })
+  expect(second!.explanation).toMatchObject({ code: 'other-version', noRewrite: { reason: 'lost-value' } })
+})
+
+it.each([1, 3, 500])('rewrites %i offsets whose header alone has the version of the request', (count) => {
+  const withHeaderOf = (from: number, to: number): Uint8Array => {
+    const [body, header] = [offsets(from, count), offsets(to, count)]
+    const [end, start] = [body, header].map((layout) => layout.start(layout.row('body')))
+    return resized(spliced(body.bytes, [{ start: 0, end: end!, bytes: header.bytes.subarray(0, start) }]))
+  }
+  for (const [from, to] of [
+    [1, 7],
+    [7, 3],
+  ] as const)
+    expect(explain(withHeaderOf(from, to), askOffsets(to, count))[0]!.fixed).toEqual(offsets(to, count).bytes)
+})
+
 it.each([1, 3, 500])('leaves a fix first that has the values of the other version, with %i offsets', (count) => {
   const [first] = explain(offsets(5, count).bytes, askOffsets(6, count), false)
   const [withRequest] = explain(offsets(5, count).bytes, askOffsets(6, count))

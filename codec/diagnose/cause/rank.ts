@@ -10,6 +10,7 @@ import type { Layout } from '../../layout/layout.ts'
 import { type Explanation, type ExplanationCode, WHOLE_FRAME_CODES } from '../diagnosis.ts'
 import { isOtherLayout, withRewrite } from '../rewrite/with-rewrites.ts'
 import { MAX_SCORE_GAPS, RIVAL_MARGIN } from '../weights.ts'
+import { isFieldOfVersion } from './doubts.ts'
 import { findOutcome, type Outcome } from './outcome.ts'
 
 /** The largest number of explanations with the same code. */
@@ -148,9 +149,11 @@ function preferExactVersion(judged: readonly Judged[]): Explanation[] {
   const [best, ...others] = judged.filter((one) => !beaten.includes(one)).map(({ explanation }) => explanation)
   if (!best) return []
   const hasOvertaken = best !== judged[0]!.explanation
+  // Such a version can only say that a value would be lost, and the fix says which field to leave out.
+  const first = (best.noRewrite && others.find((one) => isFieldOfVersion(one, best))) ?? best
   return [
-    hasOvertaken ? { ...best, doubt: 'others' } : best,
-    ...others,
+    hasOvertaken ? { ...first, doubt: 'others' } : first,
+    ...[best, ...others].filter((one) => one !== first),
     ...beaten.map(({ explanation }) => asPossibleCause(explanation)),
   ]
 }
