@@ -13,3 +13,13 @@ it('lists a printed record without decoding it', async () => {
   }
   expect(list.printed.size).toBe(1)
 })
+
+it.each([1, 3, 500])('remarks once on %i pieces that are no frame, and counts them all', async (count) => {
+  const list = new FrameList()
+  const onRemark = vi.fn()
+  const lister = new FrameLister(list, { onRemark })
+  const { frames } = await findFrames('e00d0043 4bf2e236 cec865f1 090b6fed')
+  for await (const frame of frames) for (let i = 0; i < count; i++) lister.add(frame)
+  expect(onRemark).toHaveBeenCalledOnce()
+  expect(list.skipped['unframed-bytes']).toBe(16 * count)
+})

@@ -36,6 +36,7 @@ export class FrameLister {
   /** The index in the list of each found frame; -1 if it is not listed. */
   readonly #indexes: number[] = []
   /** A frame without a time gets that of the one before. */
+  #hasSkipped = false
   #time = 0
 
   /** With `listsAll`, bytes that are no frame are listed too, so the indexes of the list are those of the found frames. */
@@ -66,7 +67,10 @@ export class FrameLister {
       this.#indexes.push(-1)
       if (isExtraKey) return
       list.skip('unframed-bytes', bytes.length)
-      onRemark?.(`${String(bytes.length)} bytes are not a complete frame. "wirescope decode" shows them.`)
+      // The coverage counts all such bytes.
+      if (!this.#hasSkipped)
+        onRemark?.(`${String(bytes.length)} bytes are not a complete frame. "wirescope decode" shows them.`)
+      this.#hasSkipped = true
       return
     }
     if (frame.newline !== undefined) list.skip('unframed-bytes', frame.newline)
