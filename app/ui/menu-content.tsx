@@ -66,7 +66,7 @@ export function MenuContent({ groups, subject, align = 'end', ...labels }: MenuC
     // Not modal: the modal kind writes a style element, which the page's security policy refuses.
     <Dropdown.Root defaultOpen modal={false} onOpenChange={subject?.onReset}>
       <Dropdown.Trigger ref={button} {...menuButtonProps(labels)} />
-      <Popup groups={groups} align={align} returnFocus={() => button.current?.focus()}>
+      <Popup groups={groups} align={align} returnFocus={() => button.current?.focus({ preventScroll: true })}>
         {subject && (
           <Dropdown.RadioGroup
             className="menu-subject"
@@ -116,7 +116,7 @@ interface PopupProps {
   readonly groups: readonly MenuGroup[]
   readonly align: 'start' | 'end'
   readonly returnFocus: () => void
-  /** Replaces Radix's own return of the focus. */
+  /** Called when it has closed, in place of `returnFocus`. */
   readonly onClosed?: () => void
   readonly children?: ReactNode
 }
@@ -141,9 +141,12 @@ function Popup({ groups, align, returnFocus, onClosed, children }: PopupProps) {
       run()
     })
   }
+  // Radix would also scroll to the button. In a phone's sticky bar, that moves the page under the finger.
   const onCloseAutoFocus = (event: Event): void => {
-    if (hasMovedFocus.current || onClosed) event.preventDefault()
-    if (!hasMovedFocus.current) onClosed?.()
+    event.preventDefault()
+    if (hasMovedFocus.current) return
+    if (onClosed) onClosed()
+    else if (document.activeElement === document.body) returnFocus()
   }
   return (
     <Dropdown.Portal container={document.getElementById('main')}>

@@ -61,3 +61,22 @@ test('the text is large enough that a phone does not zoom into its box', async (
   for (const part of ['textarea', 'pre'])
     await expect(page.locator(`.text-editor ${part}`)).toHaveCSS('font-size', '16px')
 })
+
+test('closing the menu of the sticky bar leaves the page where it is', async ({ page }) => {
+  await paste(page, '00000012 0012 0000 00000007 0008 64656d6f2d617070')
+  const button = page.getByRole('button', { name: 'More actions' })
+  await expect(button).toBeVisible()
+  const bottom = await page.evaluate(() => {
+    scrollTo(0, document.documentElement.scrollHeight)
+    return scrollY
+  })
+  expect(bottom).toBeGreaterThan(0)
+  const { x, y, width, height } = (await button.boundingBox())!
+  // A locator's tap would first scroll to the button.
+  for (const count of [1, 0]) {
+    await page.touchscreen.tap(x + width / 2, y + height / 2)
+    await expect(page.getByRole('menu')).toHaveCount(count)
+  }
+  await expect(button).toBeFocused()
+  expect(await page.evaluate(() => scrollY)).toBe(bottom)
+})
