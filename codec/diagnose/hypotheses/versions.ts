@@ -13,6 +13,7 @@ import { int16Bytes } from './change-bytes.ts'
 import type { FixAttempt, Probe } from './probe.ts'
 import { type FrameSpec, hasHeader, isFrame, usualHeaderVersion } from '../../frame/frame-spec.ts'
 import { resolvedSpec } from './header.ts'
+import { OTHER_BODY_COST } from '../weights.ts'
 import { uvarintAt } from '../../bytes/varint.ts'
 
 /** Hypothesis: a metadata record has a frame version other than 1. */
@@ -59,6 +60,7 @@ export function* otherVersion(probe: Probe): Iterable<FixAttempt> {
       if (headerTags)
         yield {
           ...attempt,
+          cost: OTHER_BODY_COST,
           changes: [change, headerTags],
           facts: { ...facts, headerTags: headerTags.bytes.length > 0 ? 'add' : 'remove' },
         }
@@ -72,7 +74,8 @@ export function* otherVersion(probe: Probe): Iterable<FixAttempt> {
         facts,
       } as const
       yield { ...attempt, spec: other }
-      if (headerTags && !refused) yield { ...attempt, spec: { ...other, headerVersion: usualHeaderVersion(spec) } }
+      if (headerTags && !refused)
+        yield { ...attempt, cost: OTHER_BODY_COST, spec: { ...other, headerVersion: usualHeaderVersion(spec) } }
     }
   }
 }
