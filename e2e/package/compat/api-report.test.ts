@@ -19,7 +19,7 @@ it('publishes exactly what api-report.txt lists', () => {
   ).toEqual({ added: [], removed: [] })
 })
 
-it.each(['0.4.0-bd29b11f', '1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.0', '1.6.0'] as const)(
+it.each(['0.4.0-bd29b11f', '1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.0', '1.6.0', '1.7.0'] as const)(
   'has every export, type and member of %s',
   (release) => {
     // Users know a function only by the name of its export.

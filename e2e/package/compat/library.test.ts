@@ -16,6 +16,7 @@ const WITH_ENTRIES = [
   '1.4.0',
   '1.5.0',
   '1.6.0',
+  '1.7.0',
 ] as const
 const read = (release: string, name: string) =>
   readFileSync(new URL(`${release}/library-${name}.txt`, import.meta.url), 'utf8').trimEnd()
