@@ -38,18 +38,20 @@ export function sizeCause(bytes: Uint8Array): Cause {
 /** With more bytes after its last field, a message is rather something else. */
 export const MAX_SPARE_BYTES = 8
 
+export const costOfSpareBytes = (spare: Uint8Array): number =>
+  SURPLUS_COSTS.any + SURPLUS_COSTS.nonZeroByte * spare.filter((byte) => byte !== 0).length
+
 /** The frame is right except for a few bytes after its last field. */
 export function* surplusBytes(probe: Probe): Iterable<FixAttempt> {
   const count = countSpareBytes(probe.layout)
   if (count === 0 || count > MAX_SPARE_BYTES || !probe.hasFields) return
   const { start, end, path } = severeProblems(probe.layout)[0]!
-  const nonZero = probe.bytes.subarray(start, end).filter((byte) => byte !== 0).length
-  const cost = SURPLUS_COSTS.any + SURPLUS_COSTS.nonZeroByte * nonZero
+  const cost = costOfSpareBytes(probe.bytes.subarray(start, end))
   const changes = [{ start, end, bytes: NOTHING }]
   yield {
     code: 'surplus-bytes',
     // The fix may discard the value of a field that was shifted.
-    evidence: nonZero > 0 ? 'ambiguous' : 'fit',
+    evidence: cost > SURPLUS_COSTS.any ? 'ambiguous' : 'fit',
     spec: resolvedSpec(probe),
     changes,
     cost,

@@ -218,3 +218,12 @@ describe('in recorded frames', { tags: 'slow' }, () => {
     expect((100 * right.length) / TRIALS).toBeGreaterThanOrEqual(goal)
   })
 })
+
+it.each([
+  ['00000000', 'surplus-bytes'],
+  ['e30d0a0d', 'surplus-bytes'],
+  ['00000002', 'field-surplus'],
+])('takes the bytes %s after the last field for %s', (extra, code) => {
+  const broken = Buffer.from(`00000014001200000000000100066d792d617070${extra}`, 'hex')
+  expect(diagnose(broken).explanations[0]!.code).toBe(code)
+})
