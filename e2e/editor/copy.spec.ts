@@ -123,3 +123,14 @@ test('Copy names the part that it copies, and opens a picture of it', async ({ p
   await page.keyboard.press('Escape')
   await expect(page.getByRole('button', COPY)).toBeFocused()
 })
+
+test('Copy begins with the frame after Find has selected some bytes', async ({ page }) => {
+  await openApi(page, 'Heartbeat', '?v=4')
+  await page.getByRole('button', { name: 'More actions' }).click()
+  await page.getByRole('menuitem', { name: /^Find/ }).click()
+  await page.getByRole('search', { name: 'Find in the frame' }).locator('input').fill('01 01')
+  await expect(row(page, 'request', 'body.MemberId')).toHaveAttribute('aria-selected', 'true')
+  await page.getByRole('button', COPY).click()
+  await expect(page.getByRole('menuitemradio', { name: 'Selected bytes, 2 bytes' })).not.toBeChecked()
+  await expect(page.getByRole('menuitemradio', { name: 'Request, 23 bytes' })).toBeChecked()
+})

@@ -2,7 +2,7 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import type { SearchForm } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
-import { type Selection, selectionStore } from '../../document/selection.ts'
+import { markSelectionIncidental, type Selection, selectionStore } from '../../document/selection.ts'
 import { layoutWith, useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { useView } from '../../ui/view-store.ts'
 import type { BarGrid } from './grid-bar.tsx'
@@ -133,8 +133,11 @@ function useSelectMatch(visit: Visit | undefined, { editor, showContent }: BarGr
     switchGrid(match.space?.path)
     if (!editor || editor.shown.row !== match.space?.path) return
     done.current = visit
-    if (match.row === undefined) editor.select(match.end - 1, match.start)
-    else editor.goToRow(match.row)
+    if (match.row === undefined) {
+      editor.select(match.end - 1, match.start)
+      // Copy begins with bytes that were dragged over, but not with a match.
+      markSelectionIncidental()
+    } else editor.goToRow(match.row)
     editor.showCaret()
     ownSelection.current = selectionStore.getState().selected
   }, [visit, editor])
