@@ -2,8 +2,10 @@
 import { spliced } from '../../bytes/byte-arrays.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
-import { type FrameSpec, isFrame, UNRECOGNISED_FORMAT } from '../../frame/frame-spec.ts'
+import { decodeAs } from '../../frame/decode.ts'
+import { bareSpec, type FrameSpec, isFrame, UNRECOGNISED_FORMAT } from '../../frame/frame-spec.ts'
 import type { InputChunk } from '../../input/parsed-input.ts'
+import { hasSecrets } from '../../layout/secrets.ts'
 import { NO_SCHEMAS } from '../../nested/values/types.ts'
 import { RECORD_VALUE } from '../../nested/values/value-rows.ts'
 import { measureRecordsLength } from '../../records/valid-records.ts'
@@ -22,14 +24,20 @@ export const withoutRecordsLength = (chunk: InputChunk): InputChunk =>
 
 /**
  * Text that an exception or a traceback prints as a literal is a key or value. It was not sent to a Kafka port. So are
- * bytes that a log gives as data, if they would otherwise be nothing, or only a guess at a frame.
+ * bytes that a log gives as data, if they would otherwise be nothing, or only a guess at a broken frame.
  */
-export function literalAsValue(found: Identified, { isData }: InputChunk): Identified {
-  const { chunk, start, end, foreign, format, sure } = found.frame
-  const isUnexplained = format === UNRECOGNISED_FORMAT || (isFrame({ format }) && !sure)
-  const isValue = foreign ? foreign.protocol === 'text' : isData === true && isUnexplained
+export function literalAsValue(found: Identified, { isData, bytes }: InputChunk): Identified {
+  const { chunk, start, end, foreign } = found.frame
+  const isValue = foreign ? foreign.protocol === 'text' : isData === true && isUnexplained(found, bytes)
   if (!isValue) return found
   return { frame: { chunk, start, end, format: `reading:${RECORD_VALUE}`, sure: false, candidates: [] } }
+}
+
+/** What may be a broken login stays as it is, because a value would not be masked. */
+function isUnexplained({ frame }: Identified, bytes: Uint8Array): boolean {
+  const isBrokenGuess = isFrame(frame) && !frame.sure && frame.candidates[0]?.clean !== true
+  if (!isBrokenGuess && frame.format !== UNRECOGNISED_FORMAT) return false
+  return !hasSecrets(decodeAs(bytes.subarray(frame.start, frame.end), bareSpec(frame)))
 }
 
 /** A key or value gets its replacement characters back, because they show where its bytes stop being right. */
