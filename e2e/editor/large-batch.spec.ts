@@ -73,7 +73,16 @@ test('the records of a very large batch are laid out when somebody opens them, a
   const opened = page.getByRole('tree').first()
   await expect(opened).toContainText('Record[0]')
   const delta = opened.locator(`[data-path="${BATCH}.records[0].offsetDelta"]`)
-  await delta.click()
+  // The click counts although the list scrolls a little between press and release.
+  await delta.hover()
+  await page.mouse.down()
+  await opened.evaluate(async (list) => {
+    const scrolled = new Promise((resolve) => list.addEventListener('scroll', resolve, { once: true }))
+    list.scrollTop += 1
+    await scrolled
+    await new Promise(requestAnimationFrame)
+  })
+  await page.mouse.up()
   await delta.getByRole('textbox').fill('9')
   await delta.getByRole('textbox').press('Enter')
   await expectValue(page, 'request', `${BATCH}.records[0].offsetDelta`, 'varint 9')
