@@ -208,3 +208,9 @@ test('any record', async () => {
     { numRuns: runs(400) },
   )
 })
+
+test('a record whose base64 could be a word', async () => {
+  const record = { key: null, value: null, headers: [{ key: ' ', value: null }], timestampDelta: 448381378048n }
+  const parts = await listProduceParts([record])
+  expect(await findFaults(parts.filter(({ kind }) => kind === 'record'))).toEqual([])
+})

@@ -1,5 +1,6 @@
 /** Reads base64 and base64url: a whole text of it, with or without line breaks, or long words of it among others. */
 import { int32At } from '../../bytes/numbers.ts'
+import { LONE_RECORD } from '../../nested/lone-record.ts'
 import type { InputChunk, InputForm } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, type ReaderResult, type Reading, Skips } from '../form-reader.ts'
 import { hexValue, isDecimal, isSpace, skipSpace, type SourceText, trimEnd } from '../source-text.ts'
@@ -56,7 +57,7 @@ export function readPlainBase64(source: SourceText, form?: InputForm): Reading |
 
 /** A word decodes to random bytes. */
 const looksStructured = (bytes: Uint8Array): boolean =>
-  hasNumbers(bytes) || startsNegative(bytes) || endsWithNoTags(bytes)
+  hasNumbers(bytes) || startsNegative(bytes) || endsWithNoTags(bytes) || LONE_RECORD.fits(bytes)
 
 /** Kafka's structures have zeros: beside a 0 or a -1 of 16 bits, or among ASCII. */
 const hasNumbers = (bytes: Uint8Array): boolean =>
