@@ -17,6 +17,12 @@ const REASSEMBLED = /^reassembled tcp/i
 const DECRYPTED = /^decrypted (tls|ssl)/i
 const PACKET = /\b(frame|packet|ethernet)\b/i
 
+/** Whether the dump below a heading is one of Wireshark's views of the packet before it. */
+export function headsView(heading: string): boolean {
+  const section = SECTION.exec(heading)?.[1]
+  return section !== undefined && !PACKET.test(section)
+}
+
 /** What tcpdump says of packets that are not IP. */
 const NOT_IP = /\b(?:ARP|STP|LLDP|LACPv1|ethertype)\b/
 
@@ -48,7 +54,7 @@ function sortChunks({ text, tracksSpans }: SourceText, chunks: readonly InputChu
     const words = before.trimEnd()
     const heading = words.slice(words.lastIndexOf('\n') + 1).trim()
     const section = SECTION.exec(heading)?.[1] ?? ''
-    const isView = section !== '' && !PACKET.test(section) && packets.length > 0
+    const isView = headsView(heading) && packets.length > 0
     const link = isView ? undefined : (guessLink(chunk.bytes) ?? (NOT_IP.test(heading) ? LINK.ethernet : undefined))
     const last = packets.length - 1
     if (link !== undefined) {
