@@ -1,4 +1,5 @@
 /** Producers that take the length of a key, a value or a header from a string, and so count characters. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { concat, spliced } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'

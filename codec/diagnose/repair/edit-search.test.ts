@@ -1,4 +1,5 @@
 /** Encoders whose schema differs from Kafka's in one or two fields, or that write tagged fields without sizes. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import {
   type Diagnosis,
@@ -208,7 +209,7 @@ it.each(someApis(listApis()))('can add each field that another version of $name 
     }
 })
 
-describe('in recorded frames', { tags: 'slow' }, () => {
+describe('in recorded frames', () => {
   const [TRIALS, SEED] = [300, 20270101]
 
   it.each(SCHEMA_SLIPS)('$name: the first cause is right in $goal of 100', ({ kinds, goal }) => {
