@@ -122,3 +122,14 @@ describe('a long log', { tags: 'slow' }, () => {
     ).toEqual([frame])
   })
 })
+
+it('streams dumps whose headings only look like those of Wireshark’s views', async () => {
+  const dump = (id: number): string[] => {
+    const pairs = request(id).match(/../g)!
+    return ['Request (20 bytes):', `0000  ${pairs.slice(0, 16).join(' ')}`, `0010  ${pairs.slice(16).join(' ')}`]
+  }
+  const ids = Array.from({ length: 500 }, (_, i) => i + 1)
+  const { found, longest } = await scan(ids.flatMap(dump), 4000)
+  expect(found).toEqual(ids.map(request))
+  expect(longest).toBeLessThanOrEqual(8000)
+})
