@@ -8,14 +8,13 @@ export const CLI = join(BUILD, 'lib/cli/wirescope.js')
 /** @param {string} entry */
 const load = (entry) => import(pathToFileURL(join(BUILD, 'lib', entry)).href)
 
-/** @type {typeof import('../lib/index.js') & typeof import('../lib/codec.js')} */
+/** @type {typeof import('../lib/index.js')} */
 export const {
   compareFrames,
   crc32c,
   decodeFrame,
   decodeMessage,
   decodeRecords,
-  decompress,
   diagnose,
   encodeFrame,
   encodeMessage,
@@ -25,10 +24,7 @@ export const {
   getMessage,
   messageValue,
   openCompressed,
-  parseInput,
-  PcapngWriter,
   readConversation,
   recordsIn,
   valueOf,
-  withRecords,
-} = { ...(await load('codec.js')), ...(await load('index.js')) }
+} = { ...(await load('codec.js')), ...(await load('conversation.js')) }

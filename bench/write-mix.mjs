@@ -6,7 +6,8 @@
  */
 import { execFileSync } from 'node:child_process'
 import { closeSync, openSync, writeSync } from 'node:fs'
-import { crc32c, encodeFrame, encodeRecords, FrameList, PcapngWriter } from './build.mjs'
+import { crc32c, encodeFrame, encodeRecords, FrameList } from './build.mjs'
+import { PcapngWriter } from './internals.mjs'
 import { inSegments } from './packets.mjs'
 
 /** A text that few values contain. */

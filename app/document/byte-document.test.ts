@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { hexDecode, hexEncode, spliced, type FrameSpec } from '../../codec/index.ts'
+import { editAndReport, hexDecode, hexEncode, spliced, type FrameSpec } from '../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from './byte-document.ts'
 import { KEYSTROKE_PAUSE_MS } from './history.ts'
 
@@ -123,7 +123,7 @@ describe('a document', () => {
         editAndReport: (layout, edit) =>
           calls++ === 0
             ? Promise.reject(new TypeError('Failed to fetch dynamically imported module'))
-            : import('../../codec/index.ts').then(({ editAndReport }) => editAndReport(layout, edit)),
+            : editAndReport(layout, edit),
       },
     )
     const path = pathOf(document, 'metadata')

@@ -2,7 +2,8 @@
 import { spawnSync } from 'node:child_process'
 import { createRequire } from 'node:module'
 import { decompress as fzstd } from 'fzstd'
-import { crc32c, decompress } from '../build.mjs'
+import { crc32c } from '../build.mjs'
+import { decompress } from '../internals.mjs'
 import { compare, measure } from '../measure.mjs'
 
 const require = createRequire(import.meta.url)

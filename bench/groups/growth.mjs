@@ -2,7 +2,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { encodeFrame, encodeMessage, encodeRecords, FrameList, getApi, getMessage, PcapngWriter } from '../build.mjs'
+import { encodeFrame, encodeMessage, encodeRecords, FrameList, getApi, getMessage } from '../build.mjs'
+import { PcapngWriter } from '../internals.mjs'
 import { measureUsage } from '../commands.mjs'
 
 const TOPIC_ID = 'V_1hx9NqQtaIoHivcEcfUA'

@@ -1,5 +1,6 @@
 /** Fetch responses of 1, 10 and 100 MB: how soon the first rows are there, and how the work grows. */
-import { decodeFrame, encodeFrame, encodeRecords, withRecords } from '../build.mjs'
+import { encodeFrame, encodeRecords } from '../build.mjs'
+import { decodeFrame, withRecords } from '../internals.mjs'
 import { measure } from '../measure.mjs'
 
 const MEGABYTES = [1, 10, 100]

@@ -3,7 +3,8 @@
 import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { encodeFrame, encodeRecords, FrameList, PcapngWriter } from '../build.mjs'
+import { encodeFrame, encodeRecords, FrameList } from '../build.mjs'
+import { PcapngWriter } from '../internals.mjs'
 import { meanUsage } from '../commands.mjs'
 import { inSegments, PACKETS } from '../packets.mjs'
 

@@ -2,9 +2,9 @@
  * Avro to JSON text, beside avsc: 2,000 orders with strings, numbers, an enum, an array of records, a map and unions. And
  * the cost of listing values that fit no schema, with 100 schemas and with one.
  */
-import { fileURLToPath } from 'node:url'
 import avsc from 'avsc'
-import { build } from 'vite'
+import { encodeRecords } from '../build.mjs'
+import { loadSchemas, RecordReader, RecordWriter, resolveValue } from '../internals.mjs'
 import { compare } from '../measure.mjs'
 
 const record = (name, fields) => ({
@@ -40,14 +40,6 @@ const createOrder = (_, i) => ({
   gift: i % 7 === 0,
 })
 
-/** The library does not export the readers of values, so the internal entry is bundled. */
-async function importCodec() {
-  const folder = new URL('../../.cache/bench-values/', import.meta.url)
-  const ssr = fileURLToPath(new URL('../../codec/index.ts', import.meta.url))
-  await build({ configFile: false, publicDir: false, logLevel: 'error', build: { ssr, outDir: fileURLToPath(folder) } })
-  return import(new URL('index.js', folder).href)
-}
-
 /** Seeded, so that each run has the same schemas and values. */
 function createRandom(seed) {
   let state = seed
@@ -74,14 +66,14 @@ function createProtoFile(_, i) {
 }
 
 /** As `wirescope records --format jsonl` lists them, without reading and writing files. */
-async function compareMisfits(codec, what, files, values) {
-  const bytes = await codec.encodeRecords([{ records: values.map((value) => ({ key: null, value })) }])
+async function compareMisfits(what, files, values) {
+  const bytes = await encodeRecords([{ records: values.map((value) => ({ key: null, value })) }])
   const frames = [{ index: 0, bytes, spec: { format: 'recordset', topic: 'orders' } }]
   const listWith = async (count) => {
-    const schemas = await codec.loadSchemas({ files: files.slice(0, count) })
+    const schemas = await loadSchemas({ files: files.slice(0, count) })
     return () => {
-      const writer = new codec.RecordWriter('jsonl')
-      for (const one of new codec.RecordReader({ schemas }).read(frames))
+      const writer = new RecordWriter('jsonl')
+      for (const one of new RecordReader({ schemas }).read(frames))
         writer.write(one, { apiName: 'Fetch', stream: 0, n: 0 })
       return writer.length
     }
@@ -91,7 +83,7 @@ async function compareMisfits(codec, what, files, values) {
   ])
 }
 
-async function listMisfitRows(codec, orders) {
+async function listMisfitRows(orders) {
   const random = createRandom(7)
   const binary = Array.from({ length: 1000 }, () => Uint8Array.from({ length: 60 }, () => random(256)))
   const newer = orders.slice(0, 1000).map((order) => Uint8Array.from([...order, 6, 110, 101, 119]))
@@ -108,15 +100,13 @@ async function listMisfitRows(codec, orders) {
     }),
   }))
   return [
-    ...(await compareMisfits(codec, 'binary, Protobuf', Array.from({ length: 100 }, createProtoFile), binary)),
-    ...(await compareMisfits(codec, 'binary, Avro', avro, binary)),
-    ...(await compareMisfits(codec, 'newer Avro', [...versions.slice(0, 50), ...avro.slice(50)], newer)),
+    ...(await compareMisfits('binary, Protobuf', Array.from({ length: 100 }, createProtoFile), binary)),
+    ...(await compareMisfits('binary, Avro', avro, binary)),
+    ...(await compareMisfits('newer Avro', [...versions.slice(0, 50), ...avro.slice(50)], newer)),
   ]
 }
 
 export async function rows() {
-  const codec = await importCodec()
-  const { loadSchemas, resolveValue } = codec
   const type = avsc.Type.forSchema(SCHEMA)
   const prefix = Buffer.of(0, 0, 0, 0, 1)
   const buffers = Array.from({ length: 2000 }, createOrder).map((order) =>
@@ -132,5 +122,5 @@ export async function rows() {
   const decoding = await compare('Avro to JSON, 2,000 values', { run: own, digest: String }, [
     { name: 'avsc', run: other, digest: String, maxSlowdown: 2 },
   ])
-  return [...decoding, ...(await listMisfitRows(codec, values))]
+  return [...decoding, ...(await listMisfitRows(values))]
 }

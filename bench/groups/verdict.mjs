@@ -1,11 +1,7 @@
 /** What the verdict adds to a keystroke: the page has the layout and its problems anyway. */
-import { fileURLToPath } from 'node:url'
-import { runnerImport } from 'vite'
+import { encodeFrame, encodeRecords, getApi } from '../build.mjs'
+import { decodeFrame, exampleFrame, judgeLayout } from '../internals.mjs'
 import { measure } from '../measure.mjs'
-
-const codec = fileURLToPath(new URL('../../codec/index.ts', import.meta.url))
-const { decodeFrame, encodeFrame, encodeRecords, exampleFrame, getApi, judgeLayout } = (await runnerImport(codec))
-  .module
 
 /** One batch of 1,000 records for each partition. */
 async function produce(size, partitions) {

@@ -2,7 +2,28 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { ConversationReader } from '../../app/workers/conversation/conversation-reader.ts'
-import * as codec from '../../codec/index.ts'
+import {
+  CONVERSATION_FORMATS,
+  decodeAs,
+  encodeFrame,
+  encodeRecords,
+  fieldLines,
+  FrameList,
+  framePicture,
+  getApi,
+  layoutToText,
+  markdownTable,
+  maskFrame,
+  maskSecrets,
+  PcapngWriter,
+  PICTURE_LOOKS,
+  pictureToSvg,
+  readConversation,
+  SIDES,
+  specOf,
+  utf8Encode,
+  type Value,
+} from '../../codec/index.ts'
 import { chunksOf } from '../../codec/testdata/traffic/found-frames.ts'
 import { listFolder } from '../process/folders.mjs'
 import { runWith } from '../testing/fake-io.ts'
@@ -11,7 +32,6 @@ import { TappedConversation } from '../tap/tapped-conversation.ts'
 /** Also in the captures of the folder, which were made for these tests. */
 const SECRET = 'Pw7testQz9abcdefX'
 const FOLDER = 'codec/testdata/captures/secrets'
-const { utf8Encode } = codec
 
 /** Looks for the start of the secret, at every alignment of base64. */
 function leaks(output: string | Uint8Array): boolean {
@@ -27,14 +47,14 @@ function leaks(output: string | Uint8Array): boolean {
   return forms.some((form) => text.includes(form))
 }
 
-type Body = Record<string, codec.Value>
+type Body = Record<string, Value>
 
 function capture(api: string, version: number, request: Body, response: Body = {}): Uint8Array {
-  const writer = new codec.PcapngWriter()
-  const { apiKey } = codec.getApi(api)!
-  const packets = codec.SIDES.map((side, i) => {
+  const writer = new PcapngWriter()
+  const { apiKey } = getApi(api)!
+  const packets = SIDES.map((side, i) => {
     const header = { correlationId: 1, ...(i === 0 && { clientId: 'app' }) }
-    const bytes = codec.encodeFrame({ side, apiKey, version, header, body: i === 0 ? request : response })
+    const bytes = encodeFrame({ side, apiKey, version, header, body: i === 0 ? request : response })
     return writer.frame({ index: 0, names: ['', ''] }, i === 1, 1e15 + i, bytes)
   })
   return new Uint8Array(Buffer.concat([writer.head, ...packets]))
@@ -49,7 +69,7 @@ const config = (name: string): Uint8Array =>
 
 const LZ4 = 3
 async function fetched(topic: Body, key: string, value: unknown, attributes = 0): Promise<Uint8Array> {
-  const records = await codec.encodeRecords([
+  const records = await encodeRecords([
     { attributes, records: [{ key: utf8Encode(key), value: utf8Encode(JSON.stringify(value)) }] },
   ])
   return capture('Fetch', 'topicId' in topic ? 13 : 12, {}, { responses: [{ ...topic, partitions: [{ records }] }] })
@@ -79,9 +99,9 @@ const KINDS: Record<string, Uint8Array> = {
 }
 
 async function read(file: Uint8Array) {
-  const list = new codec.FrameList()
+  const list = new FrameList()
   const frames: Uint8Array[] = []
-  await codec.readConversation({ name: '', chunks: chunksOf(file, 1 << 20) }, list, {
+  await readConversation({ name: '', chunks: chunksOf(file, 1 << 20) }, list, {
     sink: (_, bytes) => frames.push(bytes.slice()),
   })
   return { list, frames }
@@ -97,7 +117,7 @@ describe.each(Object.entries(KINDS))('%s', (kind, file) => {
     })
     await page.open([new File([new Uint8Array(file)], 'trace.pcap')], '')
     expect(hasSecrets).toBe(true)
-    for (const format of codec.CONVERSATION_FORMATS)
+    for (const format of CONVERSATION_FORMATS)
       for (const show of [false, true]) {
         const { bytes } = await runWith(['frames', '-f', format, ...(show ? ['--show-secrets'] : [])], file)
         expect(leaks(bytes), format).toBe(show && format !== 'text')
@@ -119,13 +139,13 @@ describe.each(Object.entries(KINDS))('%s', (kind, file) => {
   it('is masked by the library, in pictures and in the bytes of links', async () => {
     const { list, frames } = await read(file)
     for (const [index, bytes] of frames.entries()) {
-      const layout = codec.decodeAs(bytes, codec.specOf(list, index))
+      const layout = decodeAs(bytes, specOf(list, index))
       const outputs = [
-        codec.maskSecrets(layout),
-        codec.layoutToText(layout),
-        ...codec.fieldLines(layout),
-        ...codec.markdownTable(layout),
-        ...codec.PICTURE_LOOKS.map((look) => codec.pictureToSvg(codec.framePicture(layout, { look }))),
+        maskSecrets(layout),
+        layoutToText(layout),
+        ...fieldLines(layout),
+        ...markdownTable(layout),
+        ...PICTURE_LOOKS.map((look) => pictureToSvg(framePicture(layout, { look }))),
       ]
       expect(outputs.filter(leaks)).toEqual([])
     }
@@ -145,7 +165,7 @@ describe.each(Object.entries(KINDS))('%s', (kind, file) => {
     const bytes = frames[index]!
     const ends = Array.from(bytes.keys()).filter((end) => leaks(bytes.subarray(0, end)))
     expect(ends.length).toBeGreaterThan(0)
-    expect(ends.filter((end) => leaks(codec.maskFrame(list, index, bytes.subarray(0, end))))).toEqual([])
+    expect(ends.filter((end) => leaks(maskFrame(list, index, bytes.subarray(0, end))))).toEqual([])
   })
 
   // A token without a header has no JSON.

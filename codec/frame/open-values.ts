@@ -39,7 +39,7 @@ export interface ValueOptions {
   readonly topicNames?: ReadonlyMap<string, string> | undefined
   /** The record around a key or value that is laid out alone. */
   readonly printed?: PrintedContext | undefined
-  /** @internal Records of the same topics, from this frame and earlier ones. */
+  /** Records of the same topics, from this frame and earlier ones. */
   readonly precedents?: readonly Precedent[] | undefined
   /** Values stay closed after this many rows were added. */
   readonly maxRows?: number

@@ -95,10 +95,7 @@ export interface InputConnection {
   readonly time?: number
 }
 
-/**
- * A connection that a log calls closed, or an attempt that failed. Its time counts like that of a frame.
- * @internal
- */
+/** A connection that a log calls closed, or an attempt that failed. Its time counts like that of a frame. */
 export type ConnectionEnd = { readonly connection: InputConnection; readonly time: number } & (
   | { readonly by: ConnectionClose['by'] }
   | { readonly failure: 'refused' | 'unanswered' }
@@ -133,10 +130,7 @@ export interface InputContext {
   readonly unseen?: unknown
 }
 
-/**
- * The first byte of each line: its index in the chunk, and its offset in the text.
- * @internal
- */
+/** The first byte of each line: its index in the chunk, and its offset in the text. */
 export interface LineStarts {
   readonly indexes: readonly number[]
   readonly offsets: readonly number[]
@@ -220,7 +214,6 @@ export interface InputChunk extends InputContext {
   }
 }
 
-/** @internal */
 export interface ApiHint {
   readonly apiKey: number
   readonly side?: Side | undefined
@@ -382,7 +375,7 @@ export const itemAt = <Chunk>(
 
 export const isInputProblem = (result: object): result is InputProblem => 'problem' in result
 
-/** @internal A property in JSON Lines that should be a number. It was read if it is one in quotes, and otherwise ignored. */
+/** A property in JSON Lines that should be a number. It was read if it is one in quotes, and otherwise ignored. */
 export interface OddNumber {
   readonly name: string
   readonly isQuoted: boolean

@@ -183,13 +183,13 @@ export const hostOf = (address: string): string => address.slice(0, Math.max(0, 
 
 export const portOf = (address: string): number => Number(address.slice(address.lastIndexOf(':') + 1))
 
-/** @internal A further folder of a partition, such as that of another replica. */
+/** A further folder of a partition, such as that of another replica. */
 export interface OtherFolder {
   /** Unique within the list. */
   readonly name: string
 }
 
-/** @internal Log segments without their partition's folder, whose offsets continue each other. */
+/** Log segments without their partition's folder, whose offsets continue each other. */
 export interface LooseLog {
   /** That of its first file, made unique. */
   readonly name: string

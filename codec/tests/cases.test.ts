@@ -1,6 +1,6 @@
 /** What people pasted, and what the tool must say: every case is read as the layout that it names. */
 import { describe, expect, it } from 'vitest'
-import { applyEdit, formatProblem, hexEncode, layoutToText, loadWords } from '../index.ts'
+import { applyEdit, formatProblem, hexEncode, layoutToText, loadDescriptions } from '../index.ts'
 import type { Severity } from '../index.ts'
 import type { CaseFile } from '../testdata/case-files.ts'
 import { caseFiles } from '../testdata/case-files.ts'
@@ -18,7 +18,7 @@ const layouts = ({ layout, opened }: ReadCase) => [layout, ...opened.values()]
 const problems = (read: ReadCase) => layouts(read).flatMap((layout) => layout.problems)
 
 async function textOf(read: ReadCase): Promise<string> {
-  const words = await loadWords()
+  const words = await loadDescriptions()
   return [...layouts(read).map((layout) => layoutToText(layout, words)), ...problems(read).map(formatProblem)]
     .join('\n')
     .toLowerCase()

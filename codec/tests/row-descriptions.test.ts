@@ -1,6 +1,6 @@
 /** Every row that a tree can show has an explanation: everything in the fixtures has its sentence. */
 import { beforeAll, expect, it } from 'vitest'
-import type { Layout, Words } from '../index.ts'
+import type { Layout, Descriptions } from '../index.ts'
 import {
   decodeAs,
   decodeFrame,
@@ -10,7 +10,7 @@ import {
   getMessage,
   isCompressed,
   listMessages,
-  loadWords,
+  loadDescriptions,
   openCompressed,
   sampleValue,
 } from '../index.ts'
@@ -20,10 +20,10 @@ import { bytesOf } from '../testdata/fixtures.ts'
 import { readCase } from '../testdata/case-reader.ts'
 import { storedFiles } from '../testdata/stored-files.ts'
 
-let words: Words
+let words: Descriptions
 
 beforeAll(async () => {
-  words = await loadWords()
+  words = await loadDescriptions()
 })
 
 async function* opened(layout: Layout): AsyncGenerator<Layout> {

@@ -34,7 +34,7 @@ export class RecordNotes {
     if (!record.isLiteral('value')) this.#addPart(record, 'value', record.value)
   }
 
-  /** @internal For a record that does not match: only a part that was searched can have hidden a match. */
+  /** For a record that does not match: only a part that was searched can have hidden a match. */
   addMissed(record: ListedRecord): void {
     if (record.hasDecoded('key')) this.#addPart(record, 'key', record.key)
     if (record.hasDecoded('value')) this.#addPart(record, 'value', record.value)

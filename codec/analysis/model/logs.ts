@@ -124,7 +124,7 @@ export class Logs {
     }
   }
 
-  /** @internal The partition of the segment that a session stands for. */
+  /** The partition of the segment that a session stands for. */
   partitionOf(session: Session): Partition | undefined {
     return this.#files.get(session)?.partition
   }

@@ -58,10 +58,6 @@ export class Rebalances {
     this.#list = list
   }
 
-  latest(group: string): Rebalance | undefined {
-    return this.#groups.get(group)?.rebalance
-  }
-
   /** The rebalance that begins with this frame. */
   startingAt(frame: number): Rebalance | undefined {
     return this.#byFirst.get(frame)

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { diagnose } from '../diagnose.ts'
 import { identifyFrames } from '../identify/identify.ts'
 import { spliced } from '../../bytes/byte-arrays.ts'
-import { formatProblem, hexEncode, layoutToText, loadWords } from '../../index.ts'
+import { formatProblem, hexEncode, layoutToText, loadDescriptions } from '../../index.ts'
 import type { CaseFile } from '../../testdata/case-files.ts'
 import { caseFiles } from '../../testdata/case-files.ts'
 import { bytesOf } from '../../testdata/fixtures.ts'
@@ -23,7 +23,7 @@ function diagnosed({ layout, context, expect: { hex } }: CaseFile): Diagnosis {
 }
 
 async function textOf({ layout, problems, rootCause, explanations, remarks }: Diagnosis): Promise<string> {
-  const words = await loadWords()
+  const words = await loadDescriptions()
   return [
     layoutToText(layout, words),
     ...problems.map(formatProblem),

@@ -7,10 +7,7 @@ import type { RecordHeader } from '../../records/value.ts'
  */
 export type PartCaveat = 'not-printed' | 'reference' | 'deserialized'
 
-/**
- * What had to be guessed in a tool's output, or is missing from it.
- * @internal
- */
+/** What had to be guessed in a tool's output, or is missing from it. */
 export type PrintedNote =
   | 'base64'
   | 'not-base64'
@@ -61,10 +58,7 @@ export interface PrintedPart {
   readonly precedent?: Uint8Array | undefined
 }
 
-/**
- * The record as an output shows it.
- * @internal
- */
+/** The record as an output shows it. */
 export const asShown = (record: PrintedRecord, showSecrets = false): PrintedRecord =>
   showSecrets || !record.masked ? record : { ...record, ...record.masked }
 

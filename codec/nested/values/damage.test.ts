@@ -1,6 +1,14 @@
 /** Values whose schema is right: the accident is named, and the schema is not blamed. */
 import { expect, it } from 'vitest'
-import { describeRow, hexDecode, hexEncode, loadWords, resolveValue, utf8Decode, utf8Encode } from '../../index.ts'
+import {
+  describeRow,
+  hexDecode,
+  hexEncode,
+  loadDescriptions,
+  resolveValue,
+  utf8Decode,
+  utf8Encode,
+} from '../../index.ts'
 import { layoutFault } from '../../testdata/layout-fault.ts'
 import { decodeAlone, schemasOf } from '../../testdata/values.ts'
 
@@ -11,7 +19,7 @@ message Crate { string code = 1; int32 kilos = 2; message Seal { fixed32 serial 
 message Berth { double depth = 1; }`
 const schemas = await schemasOf({ '21.avsc': AVRO_SCHEMA, '22.proto': PROTO_SCHEMA })
 const unbound = await schemasOf({ 'tide.avsc': AVRO_SCHEMA, 'crate.proto': PROTO_SCHEMA })
-const words = await loadWords()
+const words = await loadDescriptions()
 
 const bytesOf = (hex: string): Uint8Array => hexDecode(hex.replaceAll(' ', ''))!
 const hexOf = (text: string): string => hexEncode(utf8Encode(text))

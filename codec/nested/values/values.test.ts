@@ -12,7 +12,7 @@ import {
   hexEncode,
   loadCodecs,
   loadSchemas,
-  loadWords,
+  loadDescriptions,
   NO_SCHEMAS,
   openCompressed,
   openValues,
@@ -38,7 +38,7 @@ import { isValidJson } from './is-json.ts'
 
 await loadCodecs()
 const schemas = await loadSchemas({ files: schemaFiles() })
-const words = await loadWords()
+const words = await loadDescriptions()
 const bytesOf = (hex: string): Uint8Array => hexDecode(hex.replace(/[ -]/g, ''))!
 const hexOf = (text: string): string => hexEncode(utf8Encode(text))
 

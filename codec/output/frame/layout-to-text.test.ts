@@ -6,7 +6,7 @@ import {
   getApi,
   getMessage,
   layoutToText,
-  loadWords,
+  loadDescriptions,
   parseSchema,
   type SampleKind,
   sampleValue,
@@ -68,7 +68,7 @@ describe('layoutToText', () => {
   })
 
   it('adds a description after each row when descriptions are loaded', async () => {
-    const text = layoutToText(frame('request', 47, 0), await loadWords())
+    const text = layoutToText(frame('request', 47, 0), await loadDescriptions())
     expect(text).toMatch(/GroupId string = "" \(int16 len=0\) \[0x000e, 2B\] \S+/)
     expect(text).toMatch(/\+-- size int32 = 26 \[0x0000, 4B\] \S+/)
   })
@@ -79,7 +79,7 @@ describe('layoutToText', () => {
       JSON.stringify({ type: 'data', name: 'Well', validVersions: '0', flexibleVersions: 'none', fields: [field] }),
     )
     const layout = decodeMessage(schema, 0, Uint8Array.of(0, 7))
-    expect(layoutToText(layout, await loadWords())).toContain('Depth int16 = 7 [0x0000, 2B] How deep.')
+    expect(layoutToText(layout, await loadDescriptions())).toContain('Depth int16 = 7 [0x0000, 2B] How deep.')
   })
 
   it('shows compact lengths both as written and as meant', () => {

@@ -27,7 +27,7 @@ export function shownParts(
   secrets: readonly Range[] = secretsIn(layout),
 ): ShownPart[] {
   const pairs = (start: number, end: number): string[] => hexPairs(layout.bytes, showSecrets ? [] : secrets, start, end)
-  // `frameParts` is published with a short name for the tag count. Pictures use the tree's.
+  // Excerpts have room only for a short name of the tag count. Pictures use the tree's.
   const nameOf = ({ row, name }: FramePart): string => (layout.shape(row).role === 'tagCount' ? layout.name(row) : name)
   const valueOf = ({ row, value }: FramePart): string =>
     layout.shape(row).role === 'nullContent' ? `${value}, ${NULL_LENGTH}` : value

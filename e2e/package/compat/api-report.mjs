@@ -1,6 +1,6 @@
 /**
  * Reports every declaration and member that the library's entries reach, one in a line. The bundled type declarations
- * have nothing else. To pin a release: `node e2e/package/compat/api-report.mjs lib > api-report.txt`.
+ * have nothing else. `npm run api:report` writes the report.
  *
  *     Layout  class                       a declaration
  *     Layout.at  (offset: number): number a member
@@ -35,38 +35,35 @@ const sortLiterals = (text) =>
 const print = (node) =>
   printer.printNode(ts.EmitHint.Unspecified, node, node.getSourceFile()).replaceAll(/\s+/g, ' ').replace(/;$/, '')
 
-/** A line is a key, then two spaces and the rest. @param {string} key @param {string} text @param {ts.Node} node */
-const toLine = (key, text, node) => `${key}  ${text}${ts.getJSDocDeprecatedTag(node) ? ' @deprecated' : ''}`
-
-/** @param {string} line */
-export const keyOf = (line) => line.split('  ')[0] ?? ''
+/** A line is a key, then two spaces and the rest. @param {string} key @param {string} text */
+const toLine = (key, text) => `${key}  ${text}`
 
 /** @param {string} name @param {readonly (ts.ClassElement | ts.TypeElement)[]} members */
 const memberLines = (name, members) =>
   members
     .filter((member) => !member.name || !ts.isPrivateIdentifier(member.name))
     .filter((member) => !(ts.getCombinedModifierFlags(member) & ts.ModifierFlags.Private))
-    .map((member) => toLine(`${name}.${member.name?.getText() ?? '()'}`, print(member), member))
+    .map((member) => toLine(`${name}.${member.name?.getText() ?? '()'}`, print(member)))
 
 /** @param {ts.Statement} node @returns {string[]} */
 function declarationLines(node) {
   if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) return []
   if (ts.isVariableStatement(node))
-    return node.declarationList.declarations.map((one) => toLine(one.name.getText(), `const ${print(one)}`, node))
+    return node.declarationList.declarations.map((one) => toLine(one.name.getText(), `const ${print(one)}`))
   const name = ts.getNameOfDeclaration(/** @type {ts.DeclarationStatement} */ (node))?.getText() ?? ''
   if (!ts.isClassDeclaration(node) && !ts.isInterfaceDeclaration(node) && !ts.isTypeAliasDeclaration(node))
-    return [toLine(name, print(node).replace('declare ', ''), node)]
+    return [toLine(name, print(node).replace('declare ', ''))]
   const parameters = node.typeParameters ? `<${node.typeParameters.map(print).join(', ')}>` : ''
   if (!ts.isTypeAliasDeclaration(node)) {
     const head = [
       (ts.isClassDeclaration(node) ? 'class' : 'interface') + parameters,
       ...(node.heritageClauses ?? []).map((clause) => print(clause).trim()),
     ]
-    return [toLine(name, head.join(' '), node), ...memberLines(name, node.members)]
+    return [toLine(name, head.join(' ')), ...memberLines(name, node.members)]
   }
-  const head = toLine(name, `type${parameters}`, node)
+  const head = toLine(name, `type${parameters}`)
   if (ts.isTypeLiteralNode(node.type)) return [head, ...memberLines(name, node.type.members)]
-  if (!ts.isUnionTypeNode(node.type)) return [toLine(name, `type${parameters} = ${print(node.type)}`, node)]
+  if (!ts.isUnionTypeNode(node.type)) return [toLine(name, `type${parameters} = ${print(node.type)}`)]
   return [head, ...node.type.types.map((part) => `${name}|${ts.isLiteralTypeNode(part) ? '' : '…  '}${print(part)}`)]
 }
 
@@ -102,26 +99,6 @@ export function reportApi(folder) {
       return statements.flatMap((node) => [...declarationLines(node), ...(entry ? exportLines(entry, node) : [])])
     })
   return [...new Set(lines.map(withoutNumbers).map(sortLiterals))].sort()
-}
-
-/** The declaration that a line belongs to, or `wirescope` for an export. @param {string} line */
-const ownerOf = (line) => /^[\w$]+/.exec(line)?.[0] ?? ''
-
-/**
- * The lines that the entries reach only through the members with these keys. Declarations are followed by name.
- * @param {readonly string[]} lines @param {readonly string[]} keys
- */
-export function reachedOnlyThrough(lines, keys) {
-  /** @type {Map<string, string[]>} */
-  const uses = new Map()
-  for (const line of lines.filter((one) => !keys.includes(keyOf(one)))) {
-    // A name before a colon or parenthesis is that of a member or parameter.
-    const text = line.slice(keyOf(line).length).replaceAll(/"[^"]*"|[\w$]+\??(?=[:(])/g, '')
-    uses.set(ownerOf(line), [...(uses.get(ownerOf(line)) ?? []), ...(text.match(/[\w$]+/g) ?? [])])
-  }
-  const reached = new Set(['wirescope'])
-  for (const name of reached) for (const used of uses.get(name) ?? []) reached.add(used)
-  return lines.filter((line) => !reached.has(ownerOf(line)))
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) console.log(reportApi(process.argv[2] ?? 'lib').join('\n'))
