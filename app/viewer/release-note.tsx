@@ -1,6 +1,6 @@
 /** Below an ApiVersions response: the Kafka release that it resembles, and what differs. */
 import { useMemo } from 'react'
-import { guessRelease, plural } from '../../codec/index.ts'
+import { formatQuantity, guessRelease } from '../../codec/index.ts'
 import { useShownLayout } from '../document/shown-bytes.ts'
 import { Phrase } from '../ui/phrase.tsx'
 
@@ -15,7 +15,7 @@ export function ReleaseNote() {
         <b>{title}</b>
         <Phrase>
           {' '}
-          · {plural(differences.length, 'difference')} from {release}
+          · {formatQuantity(differences.length, 'difference')} from {release}
         </Phrase>
       </summary>
       <ul>

@@ -5,6 +5,7 @@ import {
   compareOpened,
   decodeAs,
   describeMistake,
+  formatQuantity,
   statesDoubt,
   type Difference,
   DIFFERENCE_LABELS,
@@ -15,7 +16,6 @@ import {
   type Layout,
   openAllCompressed,
   openValues,
-  plural,
   specLabel,
   visibleJson,
   visibleText,
@@ -100,7 +100,7 @@ async function compare(args: Arguments, io: Io): Promise<number> {
   const lines = (): string[] => [
     ...Object.entries({ A: a, B: b }).map(
       ([name, { spec, bytes, sure }]) =>
-        `${name}: ${sure ? '' : 'likely '}${specLabel(spec)}, ${plural(bytes.length, 'byte')}`,
+        `${name}: ${sure ? '' : 'likely '}${specLabel(spec)}, ${formatQuantity(bytes.length, 'byte')}`,
     ),
     ...(departure ? [formatDeparture(departure)] : []),
     ...(mistakes ?? []).map(
@@ -108,7 +108,7 @@ async function compare(args: Arguments, io: Io): Promise<number> {
         `${statesDoubt(mistake.message) ? 'In' : 'Cause in'} ${mistake.side.toUpperCase()}: ${describeMistake(mistake)}`,
     ),
     ...listed.map(formatDifference),
-    ...(folded > 0 ? [`${plural(folded, 'incidental difference')} (--incidental show)`] : []),
+    ...(folded > 0 ? [`${formatQuantity(folded, 'incidental difference')} (--incidental show)`] : []),
     ...(isSame ? ['No differences.'] : []),
   ]
   await io.write(

@@ -1,5 +1,12 @@
 /** `wirescope send`: sends the requests of a file to a broker, and prints the responses as `decode` does. */
-import { decodeRequest, findFrames, findSendRefusal, KnownSecrets, InputError, plural } from '../../codec/index.ts'
+import {
+  decodeRequest,
+  findFrames,
+  findSendRefusal,
+  formatQuantity,
+  KnownSecrets,
+  InputError,
+} from '../../codec/index.ts'
 import { sizeOption, textOption } from '../process/arguments.ts'
 import type { Arguments, Command } from '../process/command.ts'
 import { decodeFrames, type InputFrame } from '../decoding/decode-frames.ts'
@@ -157,6 +164,6 @@ async function* sendAll(
   } finally {
     for (const sender of senders.values()) sender.close()
     // Also when the output is closed early, as by `| head`.
-    if (remaining > 0) fail(`Not sent: ${plural(remaining, 'further request')}.`)
+    if (remaining > 0) fail(`Not sent: ${formatQuantity(remaining, 'further request')}.`)
   }
 }

@@ -2,13 +2,13 @@
 import {
   findRefusals,
   findRelease,
+  formatQuantity,
   formatRange,
   formatRefusal,
   hasUnreadableInput,
   listReleases,
   measureCoverage,
   NEGOTIATION_NOTE,
-  plural,
   type Release,
   visibleJson,
   visibleText,
@@ -57,10 +57,10 @@ async function printVersions(args: Arguments, io: Io): Promise<number> {
   const all = profiles.report(model.parties.software)
   const clients = findRefusals(all, release)
   const lines = [
-    `Kafka ${release.release} refuses versions used by ${clients.length} of ${plural(all.length, 'client')}.`,
+    `Kafka ${release.release} refuses versions used by ${clients.length} of ${formatQuantity(all.length, 'client')}.`,
     ...clients.flatMap(({ id, software, refused }) => [
       visibleText(`${id || '(no client ID)'}${software === null ? '' : ` (${software})`}`),
-      ...refused.map((refusal) => `  ${formatRefusal(refusal)}, ${plural(refusal.requests, 'request')}`),
+      ...refused.map((refusal) => `  ${formatRefusal(refusal)}, ${formatQuantity(refusal.requests, 'request')}`),
     ]),
     NEGOTIATION_NOTE,
   ]

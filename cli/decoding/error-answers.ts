@@ -3,10 +3,10 @@ import {
   type AnswerCause,
   CLIENT_LABELS,
   type ErrorAnswer,
+  formatQuantity,
   type TextExplanation,
   formatWayToBytes,
   type FoundSection,
-  plural,
   ROUTINE_LABELS,
 } from '../../codec/index.ts'
 import type { Io } from '../process/io.ts'
@@ -46,7 +46,7 @@ export class ErrorNotes {
 
 function formatHeading({ client, answers, omitted }: TextExplanation, hasFrames: boolean): string {
   const source = client ? ` of ${CLIENT_LABELS[client]}` : ''
-  return `This text has ${plural(answers.length + omitted, 'error message')}${source}${hasFrames ? '' : ', and no bytes'}.`
+  return `This text has ${formatQuantity(answers.length + omitted, 'error message')}${source}${hasFrames ? '' : ', and no bytes'}.`
 }
 
 function listLastLines({ client, answers, omitted }: TextExplanation, hasFrames: boolean): string[] {
@@ -62,7 +62,7 @@ function listLastLines({ client, answers, omitted }: TextExplanation, hasFrames:
 
 function answerLines(answer: ErrorAnswer, isCounted: boolean): string[] {
   const { name, code, routine, count, line, meaning, causes, place, story } = answer
-  const counted = count === 1 ? `line ${line}` : `${plural(count, 'line')}, first in line ${line}`
+  const counted = count === 1 ? `line ${line}` : `${formatQuantity(count, 'line')}, first in line ${line}`
   const where = isCounted ? counted : `first in line ${line}`
   return [
     `${name} (${code === null ? 'no error code' : `error ${code}`}; ${ROUTINE_LABELS[routine].toLowerCase()}; ${where})`,

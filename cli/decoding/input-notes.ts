@@ -1,9 +1,9 @@
 /** Notes about the input besides its frames, in sentences. */
 import type { FoundInput, InputChunk, ParsedInput } from '../../codec/index.ts'
 import {
-  plural,
   describeCaveats,
   describeReading,
+  formatQuantity,
   formatSkipReason,
   formatUnderstood,
   formatUnexplained,
@@ -80,6 +80,6 @@ export function skippedText(parts: ParsedInput['skipped'], paint: Paint, unliste
         ({ line, column, text, why }) =>
           `  line ${line}, column ${column}: ${quotedText(text, MAX_SKIP_LENGTH)} ${paint('dim', `(${formatSkipReason(why)})`)}`,
       ),
-    ...(more > 0 ? [`  and ${plural(more, 'more part')}`] : []),
+    ...(more > 0 ? [`  and ${formatQuantity(more, 'more part')}`] : []),
   ]
 }

@@ -1,7 +1,6 @@
 /** The problems of a frame in sentences, shown below the tree and below the bytes. */
 import type { Explanation, Fix, OfferedRepair, Severity } from '../../codec/index.ts'
 import {
-  plural,
   describePrinted,
   describeRecognition,
   explanationTitle,
@@ -11,6 +10,7 @@ import {
   formatForeign,
   formatMismatch,
   formatProblem,
+  formatQuantity,
   formatReaction,
   formatRemark,
   DEPENDS_ON_READING,
@@ -47,7 +47,7 @@ export const isRecognised = ({ found, diagnosis: { foreign, spec } }: DiagnosedF
 export function formatHeading(frame: DiagnosedFrame, paint: Paint, showSecrets = false): string {
   const { index, count, bytes, found, diagnosis } = frame
   const number = count === 1 ? '' : `Frame ${index + 1}${count === undefined ? '' : ` of ${count}`}: `
-  const size = plural(bytes.length, 'byte')
+  const size = formatQuantity(bytes.length, 'byte')
   if (found.printed) return paint('bold', describePrinted(found.printed, showSecrets))
   if (diagnosis.foreign) return paint('bold', `${number}not Kafka, ${size}`)
   const { side, apiKey, version } = diagnosis.spec
@@ -168,7 +168,7 @@ function fixText(
 ): string[] {
   const shown = changes.slice(0, MAX_CHANGES).map((change) => changeText(change, bytes, secrets, showSecrets))
   const more = changes.length - MAX_CHANGES
-  return more > 0 ? [...shown, `and ${plural(more, 'more change')} (--format json has the whole fix)`] : shown
+  return more > 0 ? [...shown, `and ${formatQuantity(more, 'more change')} (--format json has the whole fix)`] : shown
 }
 
 const MAX_REWRITE_BYTES = 1024

@@ -1,11 +1,11 @@
 /** The requests in the input of `wirescope send`: bytes as `decode` reads them, or JSON as `encode` does. */
 import { Readable } from 'node:stream'
 import {
-  plural,
   decodeRequest,
   detectEdit,
   EncodeError,
   encodeFrame,
+  formatQuantity,
   type FoundFrame,
   InputError,
   type InputForm,
@@ -74,7 +74,7 @@ export async function readRequests(args: Arguments, io: Io): Promise<InputReques
   for await (const frame of frames)
     if (frame === 'response') responses++
     else addRequest(requests, frame)
-  if (responses > 0) io.note(`Skipped ${plural(responses, 'response')} in the input.`)
+  if (responses > 0) io.note(`Skipped ${formatQuantity(responses, 'response')} in the input.`)
   if (requests.length === 0)
     throw new InputError('The input has no request. If its bytes only look like a response, add --side request.')
   return requests

@@ -9,10 +9,7 @@ export const formatId = (id: number): string => (Number.isSafeInteger(id) ? Stri
 /** With at most one decimal place: `1,204.5`. */
 export const formatRounded = (value: number): string => value.toLocaleString('en', { maximumFractionDigits: 1 })
 
-/** `1 element`, `2000 elements`. It is published, and its digits stay ungrouped. */
-export const plural = (count: number, noun: string): string => `${String(count)} ${noun}${count === 1 ? '' : 's'}`
-
-/** Like `plural`, but also for a bigint and for nouns such as `entry`. The digits stay as a field's value shows them. */
+/** `1 element`, `2000 entries`. The digits stay ungrouped, as a field's value shows them. */
 export const formatQuantity = (count: number | bigint, noun: string): string =>
   `${String(count)} ${Number(count) === 1 ? noun : `${noun.replace(/(?<![aeiou])y$/, 'ie')}s`}`
 

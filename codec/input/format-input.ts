@@ -3,7 +3,7 @@
  * says.
  */
 import { groupByKey, unique } from '../bytes/lists.ts'
-import { capitalise, plural } from '../bytes/quantities.ts'
+import { capitalise, formatQuantity } from '../bytes/quantities.ts'
 import { quotedText, visibleText } from '../bytes/visible-text.ts'
 import { getApi } from '../catalog/apis.ts'
 import { MASK } from '../layout/secrets.ts'
@@ -190,7 +190,7 @@ export function describeReading({ form, skipped, chunks }: DescribedInput): stri
   return [
     prefix && `Line prefixes${example} were removed.`,
     width !== undefined &&
-      `The records follow their length, as in a records field. That length (${plural(width, 'byte')}) is right, and is not shown.`,
+      `The records follow their length, as in a records field. That length (${formatQuantity(width, 'byte')}) is right, and is not shown.`,
     chunks.some(({ hasSizeFromText }) => hasSizeFromText) &&
       'The size prefix was taken from the text beside the bytes. Check that it was really sent.',
     chunks.some(({ hasUnreadEdit }) => hasUnreadEdit) &&

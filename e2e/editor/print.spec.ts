@@ -1,6 +1,6 @@
 /** What the browser prints: how many sheets it takes, and that bytes, fields, colours and legend are on them. */
 import { expect, type Page } from '@playwright/test'
-import { encodeFrame, listApis, plural } from '#sources'
+import { encodeFrame, formatQuantity, listApis } from '#sources'
 import { linkedRequest } from '../support/link.ts'
 import { test } from '../support/shared-tab.ts'
 import { grid, openApi, row, tree } from '../support/editor.ts'
@@ -42,7 +42,7 @@ const overflowing = (page: Page): Promise<string[]> =>
   })
 
 for (const [name, query, count] of SMALL)
-  test(`${name} takes ${plural(count, 'sheet')}, with both sides, their descriptions and the legend`, async ({
+  test(`${name} takes ${formatQuantity(count, 'sheet')}, with both sides, their descriptions and the legend`, async ({
     page,
   }) => {
     await openApi(page, name, query)

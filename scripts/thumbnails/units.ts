@@ -11,7 +11,7 @@ import { recordedExchanges, type RecordedFrame } from '../../app/pages/lesson/re
 import { Recording } from '../../app/pages/story/resolve/recording.ts'
 import type { ResolvedVariant } from '../../app/pages/story/resolved.ts'
 import { getUnit } from '../../app/text/course.ts'
-import { decodeAs, decodeRequest, type Layout, plural } from '../../codec/index.ts'
+import { decodeAs, decodeRequest, formatQuantity, type Layout } from '../../codec/index.ts'
 import { resolveStory, STORIES } from '../stories/load-stories.ts'
 import { drawArrows } from './draw-arrows.ts'
 import { drawAssignment, drawChosen, drawDefault, drawLag, drawLeaders, drawLog, findArrow } from './draw-story.ts'
@@ -126,7 +126,7 @@ function drawVersions(): Drawing {
 function drawBatch(layout: Layout): Drawing {
   const batch = layout.row(PRODUCED)
   const records = layout.children(batch).filter((row) => layout.path(row).endsWith(']'))
-  const size = (start: number, end: number): string => plural(end - start, 'byte')
+  const size = (start: number, end: number): string => formatQuantity(end - start, 'byte')
   const cells: DrawnCell[] = [
     { kind: 'header', above: 'header', label: size(layout.start(batch), layout.start(records[0]!)) },
     ...records.map((row, i): DrawnCell => ({

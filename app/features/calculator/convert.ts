@@ -4,11 +4,11 @@ import {
   describeProblem,
   encodeMessage,
   encodeScalar,
+  formatQuantity,
   frameParts,
   hexEncode,
   isBroken,
   parseSchema,
-  plural,
   unzigzag64,
   uvarlongAt,
   valueOf,
@@ -157,7 +157,7 @@ const findRows = (layout: Layout, role: string): number[] =>
   [...Array(layout.rowCount).keys()].filter((row) => layout.shape(row).role === role)
 
 function requireEnd(bytes: Uint8Array, end: number): void {
-  if (end < bytes.length) throw new Error(`The value ends after ${plural(end, 'byte')}. Remove the rest.`)
+  if (end < bytes.length) throw new Error(`The value ends after ${formatQuantity(end, 'byte')}. Remove the rest.`)
 }
 
 function describeTags(layout: Layout): Decoded {

@@ -4,10 +4,10 @@ import {
   compareClients,
   findRefusals,
   findRelease,
+  formatQuantity,
   formatRefusal,
   listReleases,
   NEGOTIATION_NOTE,
-  plural,
   visibleText,
   type ClientProfile,
 } from '../../../codec/index.ts'
@@ -100,7 +100,7 @@ export function UpgradeCheck({ clients }: { readonly clients: Clients }) {
         <span role="status">
           <Phrase>refuses versions used by </Phrase>
           <b>{refusals.length}</b>
-          <Phrase> of {plural(clients.length, 'client')} in the whole capture.</Phrase>
+          <Phrase> of {formatQuantity(clients.length, 'client')} in the whole capture.</Phrase>
         </span>
       </p>
       {refusals.length > 0 && (

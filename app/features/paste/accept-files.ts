@@ -4,12 +4,12 @@ import {
   captureForm,
   decompressedName,
   detectCompression,
+  formatQuantity,
   hexText,
   InputError,
   isKeyLog,
   KEY_LOG_LINE,
   openContent,
-  plural,
   readAllBytes,
   storedKind,
   textInBytes,
@@ -60,7 +60,7 @@ export async function acceptFiles(from: readonly File[], open: typeof openFiles,
     const isSchemaFolder = others.length < files.length && rest.every(({ name }) => name.includes('/'))
     if (!isSchemaFolder || (await Promise.all(rest.map(isConversation))).includes(true))
       await openOrPaste(rest, open, box)
-    else if (rest.length > 0) say(`Added the schemas, and skipped ${plural(rest.length, 'other file')}`)
+    else if (rest.length > 0) say(`Added the schemas, and skipped ${formatQuantity(rest.length, 'other file')}`)
   } catch (error) {
     if (isReadError(error)) warn(`${from[0]!.name}: ${CHANGED_FILE}.`)
     else if (error instanceof InputError || error instanceof DOMException) warn(`${from[0]!.name}: ${error.message}`)

@@ -1,6 +1,6 @@
 /** The parts of a step's panel, in a story or a finding: its arrows as text, and its fields on their bytes. */
 import { type ReactNode, useMemo, useState } from 'react'
-import { type FramePart, type Lane, plural, rowText, type SequenceRow } from '../../../codec/index.ts'
+import { formatQuantity, type FramePart, type Lane, rowText, type SequenceRow } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { Excerpt } from '../../viewer/fields/figure.tsx'
 
@@ -46,7 +46,7 @@ export function StepFrame({ title, party, document, outlined, context, showsSecr
     <div className="story-part">
       <header>
         <h3 translate="no">
-          {title} <span>{[party, plural(layout.bytes.length, 'byte')].filter(Boolean).join(', ')}</span>
+          {title} <span>{[party, formatQuantity(layout.bytes.length, 'byte')].filter(Boolean).join(', ')}</span>
         </h3>
         {link(selected)}
       </header>

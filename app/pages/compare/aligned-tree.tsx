@@ -5,6 +5,7 @@ import {
   type ComparedNode,
   DIFFERENCE_LABELS,
   findSecrets,
+  formatQuantity,
   hexDigits,
   hexPairs,
   labelType,
@@ -13,7 +14,6 @@ import {
   meaningOf,
   nameElement,
   type Pair,
-  plural,
 } from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
 import { endHover, selectionStore } from '../../document/selection.ts'
@@ -263,7 +263,7 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isReadOnly, isSel
     : isReadOnly
       ? findSecrets(layout)
       : documentSecrets(document.store.getState(), layout)
-  const type = isSizeAndHeader ? plural(end, 'byte') : (fieldWireType(shape) ?? labelType(shape))
+  const type = isSizeAndHeader ? formatQuantity(end, 'byte') : (fieldWireType(shape) ?? labelType(shape))
   return (
     <div
       className={isSelected ? 'aligned-side is-selected' : 'aligned-side'}

@@ -10,7 +10,7 @@ import {
   type Ref,
 } from 'react'
 import { useStore } from 'zustand'
-import { describeCoverage, hexEncode, plural, specLabel } from '../../../codec/index.ts'
+import { describeCoverage, formatQuantity, hexEncode, specLabel } from '../../../codec/index.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
 import type { Conversation } from '../../features/conversation/conversation-store.ts'
 import { SpecChoice } from '../../features/paste/spec-choice.tsx'
@@ -103,10 +103,10 @@ export function CompareInput({ ref, comparison, slot, conversation }: CompareInp
   }
   const isReading = capture ? failure === '' && !overview?.isFinal : draft !== undefined && !reading
   const withoutKey = state?.withoutKey ?? 0
-  const advice = withoutKey > 0 ? [`Drop a key log to decrypt ${plural(withoutKey, 'TLS connection')}.`] : []
+  const advice = withoutKey > 0 ? [`Drop a key log to decrypt ${formatQuantity(withoutKey, 'TLS connection')}.`] : []
   const notes = [...(state && !isReading ? describeCoverage(state.coverage) : []), ...advice].join(' ')
   const status = capture
-    ? failure || `${capture.name}: ${plural(overview?.profiles.length ?? 0, 'client')}${notes && `. ${notes}`}`
+    ? failure || `${capture.name}: ${formatQuantity(overview?.profiles.length ?? 0, 'client')}${notes && `. ${notes}`}`
     : reading?.message
 
   return (

@@ -8,10 +8,10 @@ import {
   DIFFERENCE_LABELS,
   findMistakes,
   formatDeparture,
+  formatQuantity,
   getApi,
   isCompressed,
   offsetBefore,
-  plural,
   sameBytes,
   specLabel,
   type Layout,
@@ -251,7 +251,7 @@ function Heading() {
   return (
     <>
       <code className="pane-message">{specLabel(state.spec)}</code>
-      <span className="pane-size">{plural(state.bytes.length, 'byte')}</span>
+      <span className="pane-size">{formatQuantity(state.bytes.length, 'byte')}</span>
       {hi > lo && (
         <select
           translate="no"

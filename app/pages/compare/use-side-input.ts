@@ -5,7 +5,7 @@
  */
 import { useCallback, useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
-import { borrowSpec, formatInputProblem, plural, sameBytes } from '../../../codec/index.ts'
+import { borrowSpec, formatInputProblem, formatQuantity, sameBytes } from '../../../codec/index.ts'
 import { formatsOf } from '../../document/source.ts'
 import type { FoundFrame, InputResult } from '../../workers/paste-types.ts'
 import { readInWorker } from '../../workers/run-job.ts'
@@ -115,7 +115,7 @@ function describeInput({ parsed, frames, refused, skippedLines = 0 }: InputResul
   if (!('chunks' in parsed)) return formatInputProblem(parsed)
   const guess = frames[0]?.sure === false ? ['The API is a guess; correct it below.'] : []
   return [
-    `${plural(frames.length, 'frame')}${skippedLines > 0 ? `, ${plural(skippedLines, 'line')} skipped` : ''}.`,
+    `${formatQuantity(frames.length, 'frame')}${skippedLines > 0 ? `, ${formatQuantity(skippedLines, 'line')} skipped` : ''}.`,
     ...guess,
     ...refused.slice(0, 1),
   ].join(' ')

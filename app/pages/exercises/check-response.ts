@@ -6,10 +6,10 @@ import {
   decodeFrame,
   diagnose,
   formatInputProblem,
+  formatQuantity,
   isInputProblem,
   openAllCompressed,
   parseInput,
-  plural,
   preferJoinedFields,
   sameBytes,
   type Layout,
@@ -84,7 +84,9 @@ export function readResponse(stage: Stage, text: string): PastedResponse {
   return {
     bytes: response,
     isExcerpt: response.length < chunks.reduce((sum, { length }) => sum + length, 0),
-    ...(input.form === 'hex-in-text' && { caveat: `Only part of the text is hex: ${plural(joined.length, 'byte')}.` }),
+    ...(input.form === 'hex-in-text' && {
+      caveat: `Only part of the text is hex: ${formatQuantity(joined.length, 'byte')}.`,
+    }),
   }
 }
 

@@ -1,6 +1,14 @@
 /** The front page: a section for each use, which shows the thing itself: a request, the paste box, the course, a finding, the APIs. */
 import { useEffect, useMemo, useState } from 'react'
-import { encodeFrame, frameParts, getApi, type Layout, listApis, listReleases, plural } from '../../../codec/index.ts'
+import {
+  encodeFrame,
+  formatQuantity,
+  frameParts,
+  getApi,
+  type Layout,
+  listApis,
+  listReleases,
+} from '../../../codec/index.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { PasteBox } from '../../features/paste/paste-box.tsx'
 import { RecentDocuments } from '../../features/recent/recent-documents.tsx'
@@ -53,7 +61,7 @@ function FirstRequest() {
       <SelectedField document={document} lines={lines} selected={selected} />
       <figcaption>
         <Phrase as="span">
-          A client’s first request: {API} v{SPEC.version}, {plural(layout.bytes.length, 'byte')}.{' '}
+          A client’s first request: {API} v{SPEC.version}, {formatQuantity(layout.bytes.length, 'byte')}.{' '}
           <b>Change the client id, and watch its length and the size update.</b>
         </Phrase>
         <button type="button" className="figure-reset" aria-disabled={!isEdited} onClick={reset}>

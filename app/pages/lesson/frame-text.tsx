@@ -1,6 +1,6 @@
 /** A frame explained in passages: each has a few sentences, the bytes that they describe, and perhaps a calculation. */
 import { type ComponentProps, useMemo, useState } from 'react'
-import { decodeAs, type FramePart, frameParts, type Layout, plural } from '../../../codec/index.ts'
+import { decodeAs, formatQuantity, type FramePart, frameParts, type Layout } from '../../../codec/index.ts'
 import { Prose } from '../../features/article/prose.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
 import { save } from '../../ui/save-bytes.ts'
@@ -54,7 +54,7 @@ export function FrameText({ frame, title, passages, ...selection }: FrameTextPro
           <StripPicture {...strip} />
         </span>
         <button type="button" title="Save these bytes" onClick={() => save(layout.bytes, savedFileName(frame))}>
-          {plural(layout.bytes.length, 'byte')}
+          {formatQuantity(layout.bytes.length, 'byte')}
         </button>
       </h3>
       {passages.map(({ from, text, calculation, foldAs }, i) => (
@@ -78,7 +78,7 @@ export function FrameText({ frame, title, passages, ...selection }: FrameTextPro
       <p className="frame-edited" data-edited={isEdited || undefined}>
         <Phrase>
           {isEdited &&
-            `Edited: ${plural(layout.bytes.length, 'byte')}. The text describes the original ${frame.bytes.length} bytes.`}
+            `Edited: ${formatQuantity(layout.bytes.length, 'byte')}. The text describes the original ${frame.bytes.length} bytes.`}
         </Phrase>
         <button type="button" className="figure-reset" aria-disabled={!isEdited} onClick={reset}>
           Reset

@@ -9,8 +9,8 @@ import {
   findStop,
   formatExplanation,
   formatNumber,
+  formatQuantity,
   formatRewrite,
-  plural,
   type Layout,
   listRepairs,
   type OfferedRepair,
@@ -222,7 +222,7 @@ function OtherExplanations({ frame, onStep }: Pick<ExplanationItemProps, 'onStep
   return (
     list && (
       <details onToggle={revealIfOpen}>
-        <summary>{plural(others.length, 'other explanation')}</summary>
+        <summary>{formatQuantity(others.length, 'other explanation')}</summary>
         {list}
         {frame.alternatives}
       </details>

@@ -1,6 +1,6 @@
 /** The places of a diagnosis in a frame's pane. Their content is loaded when it is first shown. */
 import { Suspense, useLayoutEffect, useRef, useState } from 'react'
-import { plural } from '../../../codec/index.ts'
+import { formatQuantity } from '../../../codec/index.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
@@ -45,7 +45,10 @@ function nameRemarks(frame: JudgedFrame, state: JudgedState): string | undefined
   const { length } = listRemarks(frame, state)
   const hasOthers = listOtherExplanations(frame, state).length > 0 || (isGuess === true && alternatives !== undefined)
   if (length === 0) return hasOthers ? 'Other ways to decode it' : undefined
-  return plural(length, verdict.fault ? 'more remark' : 'remark') + (hasOthers ? ', and other ways to decode it' : '')
+  return (
+    formatQuantity(length, verdict.fault ? 'more remark' : 'remark') +
+    (hasOthers ? ', and other ways to decode it' : '')
+  )
 }
 
 /**

@@ -1,6 +1,6 @@
 /** The rules that a response breaks, as a bar or behind a button. mismatch-slots.ts chooses between them. */
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
-import { plural, type ResponseMismatch } from '../../../codec/index.ts'
+import { formatQuantity, type ResponseMismatch } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { useOverlay } from '../../ui/overlay.ts'
@@ -73,7 +73,7 @@ export function MismatchButton({ response }: { readonly response: JudgedFrame })
         onClick={() => setOpen(!isOpen)}
       >
         <span className="menu-label">
-          {plural(response.mismatches!.length, response.firstWarning ? 'warning' : 'remark')}
+          {formatQuantity(response.mismatches!.length, response.firstWarning ? 'warning' : 'remark')}
         </span>
         <Icon name="down" size={12} />
       </button>

@@ -5,7 +5,7 @@ import type { ByteDocument } from '../../document/byte-document.ts'
 import { type Mistake, type ShownBytes, useDocument } from '../../document/shown-bytes.ts'
 import type { DocumentSource } from '../../document/source.ts'
 import { repairedBytes, typedBytes } from '../grid/byte-writer.ts'
-import { isNested, plural, type ResponseMismatch, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
+import { formatQuantity, isNested, type ResponseMismatch, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
 import { listMistakes } from './mistakes.ts'
 import { type DiagnosisState, listLateRecords, useDiagnosis, useDiagnosisContext } from './use-diagnosis.ts'
 import { useMismatches } from './use-mismatches.ts'
@@ -164,7 +164,11 @@ function withMistakes(verdict: FrameVerdict, isGuess: boolean): FrameVerdict {
     { title: title.replace(/\.$/, ''), text: fault.cause, remedy: fault.fix, path: fault.path },
   ]
   const isCounted = fix !== undefined && explained?.every(({ hedge }) => !hedge)
-  return { ...verdict, mistakes, title: isCounted ? `Malformed: ${plural(mistakes.length, 'mistake')}.` : 'Malformed.' }
+  return {
+    ...verdict,
+    mistakes,
+    title: isCounted ? `Malformed: ${formatQuantity(mistakes.length, 'mistake')}.` : 'Malformed.',
+  }
 }
 
 /** A mistake inside a nested format is only a warning, but is told and marked like one of the frame. Undefined without one. */

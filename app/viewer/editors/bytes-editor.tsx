@@ -1,6 +1,6 @@
 /** Bytes typed as formatted JSON, text, hexadecimal or base64, or in the notation of their type, such as a decimal. */
 import { useRef, useState } from 'react'
-import { type NodeShape, type Value, plural } from '../../../codec/index.ts'
+import { formatQuantity, type NodeShape, type Value } from '../../../codec/index.ts'
 import { useShownBytes } from '../../document/shown-bytes.ts'
 import { Choice, openChoices } from './choice.tsx'
 import { DraftField } from './draft-field.tsx'
@@ -103,7 +103,7 @@ export function BytesEditor({ shape, path, label, value, isNull = false, isMaske
         draft={draft}
         label={`${label} as ${nameForm(form)}`}
         fixed={lossy ? 'These bytes are not text: edit them as hex or base64' : undefined}
-        note={part.value.length === value.length ? plural(value.length, 'byte') : undefined}
+        note={part.value.length === value.length ? formatQuantity(value.length, 'byte') : undefined}
       >
         <Choice
           path={path}

@@ -5,11 +5,11 @@ import {
   bitsOf,
   type Cluster,
   entityTypeOf,
+  formatQuantity,
   hexDigits,
   leadsContent,
   type MeaningChoice,
   type NodeShape,
-  plural,
   utf8Encode,
   type Value,
   signedText,
@@ -150,7 +150,9 @@ export function LineEditor({ shape, path, label, value, isNull = false, isMasked
         attributes={completions.attributes || undefined}
         label={label}
         note={
-          textual && part.end - part.start === part.length ? plural(utf8Encode(draft.text).length, 'byte') : undefined
+          textual && part.end - part.start === part.length
+            ? formatQuantity(utf8Encode(draft.text).length, 'byte')
+            : undefined
         }
       >
         {choices.length > 0 && (

@@ -2,7 +2,7 @@
  * Splits a frame into the lines of the Fields view. A line only lists rows, so that this pass stays cheap for 10,000 records;
  * names and values are computed for the lines in view.
  */
-import { type FramePart, type Layout, plural, type Range } from '../../../codec/index.ts'
+import { formatQuantity, type FramePart, type Layout, type Range } from '../../../codec/index.ts'
 import type { DocumentState } from '../../document/byte-document.ts'
 import { rowEditKind } from '../editors/edit-kind.ts'
 
@@ -100,7 +100,7 @@ export const frameLines = (state: Pick<DocumentState, 'layout' | 'opened'>, sele
 /** Merges adjacent parts into one. */
 export function foldParts(parts: readonly FramePart[], name: string): FramePart {
   const [first, { end }] = [parts[0]!, parts.at(-1)!]
-  return { ...first, name, content: first.start, end, value: plural(end - first.start, 'byte') }
+  return { ...first, name, content: first.start, end, value: formatQuantity(end - first.start, 'byte') }
 }
 
 /** The lines that show only the given parts of a frame. */

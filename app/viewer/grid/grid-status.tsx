@@ -1,7 +1,7 @@
 /** At the right end of the legend: the grid's typing mode, and whether lengths and checksums are updated. */
 import type { ReactNode } from 'react'
 import { createStore, useStore } from 'zustand'
-import { capitalise, plural } from '../../../codec/index.ts'
+import { capitalise, formatQuantity } from '../../../codec/index.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import type { ByteWriter } from './byte-writer.ts'
 import type { GridEditor } from './grid-editor.ts'
@@ -41,7 +41,7 @@ function WritingBar({ editor, writer, children }: WritingBarProps) {
     : [
         inserts ? 'Inserting' : 'Overwriting',
         isText && 'as text',
-        over && `${plural(over.end - over.start, 'byte')} that are selected`,
+        over && `${formatQuantity(over.end - over.start, 'byte')} that are selected`,
       ]
   const isLeft = writing?.around === 'leave'
   const follows = [writing?.lengths && 'lengths', writing?.checksum && 'the checksum'].filter(Boolean).join(' and ')
@@ -56,7 +56,7 @@ function WritingBar({ editor, writer, children }: WritingBarProps) {
       <Phrase as="span">
         {what.filter(Boolean).join(' ')}
         {writing &&
-          `: ${plural(removed || written, 'byte')}${over ? `, ${Math.max(0, over.end - over.start - written)} left` : ''}`}
+          `: ${formatQuantity(removed || written, 'byte')}${over ? `, ${Math.max(0, over.end - over.start - written)} left` : ''}`}
       </Phrase>
       {writing && follows !== '' && (
         <span>

@@ -7,9 +7,9 @@ import {
   elementName,
   findStop,
   formatNumber,
+  formatQuantity,
   hexDigits,
   type Layout,
-  plural,
   type Range,
 } from '../../../codec/index.ts'
 import { findChanged } from '../../document/change-marks.ts'
@@ -299,8 +299,9 @@ function MistakeMark({ mistake, ...area }: MarkArea & { readonly mistake: Mistak
 
 function nameMistake(layout: Layout, { range, replacement, path, hedge }: Mistake & { readonly range: Range }): string {
   if (hedge) return `${hedge.toLowerCase()} cause`
-  if (range.end === range.start) return replacement ? `${plural(replacement.length, 'byte')} missing` : 'missing'
-  if (replacement?.length === 0) return `${plural(range.end - range.start, 'byte')} too many`
+  if (range.end === range.start)
+    return replacement ? `${formatQuantity(replacement.length, 'byte')} missing` : 'missing'
+  if (replacement?.length === 0) return `${formatQuantity(range.end - range.start, 'byte')} too many`
   const row = layout.row(path)
   return row > 0 ? elementName(layout, row) : 'cause'
 }

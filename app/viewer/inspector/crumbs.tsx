@@ -1,6 +1,6 @@
 /** Where a row is: its path in the names of the tree, its size and its offset. */
 import { Fragment, useEffect, useRef } from 'react'
-import { hexDigits, nameElement, namePlace, plural, type Layout } from '../../../codec/index.ts'
+import { formatQuantity, hexDigits, nameElement, namePlace, type Layout } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { Phrase } from '../../ui/phrase.tsx'
@@ -91,7 +91,7 @@ export function NodeExtent({
 }: Omit<InspectedNode, 'bytes'> & { readonly start?: number }) {
   return (
     <Phrase as="span" className="node-extent">
-      {plural(layout.end(row) - start, 'byte')} at <code>0x{hexDigits(start)}</code>
+      {formatQuantity(layout.end(row) - start, 'byte')} at <code>0x{hexDigits(start)}</code>
     </Phrase>
   )
 }

@@ -1,5 +1,5 @@
 /** What the inspector says while nothing is selected: how the bytes are encoded, and one thing to try. */
-import { encodingRules, plural, type Layout } from '../../../codec/index.ts'
+import { encodingRules, formatQuantity, type Layout } from '../../../codec/index.ts'
 
 /** Describes how a frame encodes lengths, in a sentence; undefined for bytes without a schema or a record format. */
 export function describeEncoding(layout: Layout): string | undefined {
@@ -52,6 +52,6 @@ export function suggestEdit(layout: Layout): Suggestion | undefined {
   return {
     row: number,
     before: 'Change',
-    after: `, and watch its ${plural(size, size > 1 ? 'big-endian byte' : 'byte')}.`,
+    after: `, and watch its ${formatQuantity(size, size > 1 ? 'big-endian byte' : 'byte')}.`,
   }
 }

@@ -1,5 +1,5 @@
 /** The lists in a tree: what can be added to a row, under which path, and how their elements are named and counted. */
-import { type Layout, magicAt, type NodeShape, plural } from '../../../codec/index.ts'
+import { formatQuantity, type Layout, magicAt, type NodeShape } from '../../../codec/index.ts'
 import { isArray, isHeaderCount, isRecords } from './compact-rules.ts'
 import type { FlatTree } from './flat-tree.ts'
 
@@ -86,5 +86,5 @@ export function formatRecordCount(layout: Layout, row: number): string | undefin
     records += Number(layout.value(count))
     batches++
   }
-  return plural(records, 'record') + (batches > 1 ? ` in ${batches} batches` : '')
+  return formatQuantity(records, 'record') + (batches > 1 ? ` in ${batches} batches` : '')
 }

@@ -1,5 +1,5 @@
 /** The name and the type that a row shows, and how wide their columns must be. */
-import { labelType, plural, type Layout, type NodeShape } from '../../../codec/index.ts'
+import { formatQuantity, labelType, type Layout, type NodeShape } from '../../../codec/index.ts'
 import { fieldStart } from '../grid/leaves.ts'
 import { isArray, isFrameGroup, isHeaderCount, isHeaderGroup } from './compact-rules.ts'
 import type { FlatTree } from './flat-tree.ts'
@@ -56,11 +56,11 @@ export function rowType(flat: FlatTree, entry: number): string {
   const wireType = fieldWireType(shape)
   if (wireType !== undefined) return wireType
   if (!flat.isCompact) return isFrameGroup(shape) ? 'size prefix' : labelType(shape)
-  if (isHeaderCount(shape)) return plural(Number(flat.layoutOf(entry).value(flat.row(entry))), 'header')
+  if (isHeaderCount(shape)) return formatQuantity(Number(flat.layoutOf(entry).value(flat.row(entry))), 'header')
   if (role === 'batch' && rowSize(flat, entry) >= BATCH_HEADER_SIZE) return `${BATCH_HEADER_SIZE}-byte header`
   const isSized = isFrameGroup(shape) || isHeaderGroup(shape) || ['record', 'recordHeader', 'message'].includes(role)
   return isSized || (role === 'element' && flat.expanded(entry) === false)
-    ? plural(rowSize(flat, entry), 'byte')
+    ? formatQuantity(rowSize(flat, entry), 'byte')
     : labelType(shape)
 }
 

@@ -1,6 +1,6 @@
 /** "Why this partition?": where the default partitioners of three clients put a key. */
 import { useState } from 'react'
-import { findTopic, type Layout, partitionKey, plural, visibleText } from '../../../codec/index.ts'
+import { findTopic, formatQuantity, type Layout, partitionKey, visibleText } from '../../../codec/index.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
 import type { KnownTopics } from '../../workers/paste-types.ts'
@@ -46,8 +46,8 @@ export function PartitionDialog({ topics, layout, row, onClose }: PartitionDialo
               {topic !== undefined && ` of ${visibleText(topic)}`}.{' '}
             </>
           )}
-          The producer hashes the key’s {plural(key.length, 'byte')}, any schema id included, modulo the partition
-          count. Clients differ in their default hash.
+          The producer hashes the key’s {formatQuantity(key.length, 'byte')}, any schema id included, modulo the
+          partition count. Clients differ in their default hash.
         </Phrase>
         <label>
           Partition count

@@ -1,7 +1,6 @@
 /** Builds the list's row for an exchange, and the text for a rebalance. */
 import type { Exchange, FrameFacts, FrameList, Inspection, NoteKind, Rebalance } from '../../../codec/index.ts'
 import {
-  plural,
   API,
   apiName,
   clientIdOf,
@@ -11,6 +10,7 @@ import {
   formatDuration,
   formatNames,
   formatNumber,
+  formatQuantity,
   hostOf,
   isRoutineError,
   latencyOf,
@@ -151,6 +151,10 @@ function detailsOf({ clientId, brokers, reasons, maxWait, isReadCommitted }: Fra
 export function describeRebalanceRow(list: FrameList, one: Rebalance): Pick<BetweenRow, 'title' | 'text'> {
   const { group, members, reason, isFinished, first, last } = one
   const length = !list.hasTimes ? '' : `, ${formatDuration(list.time(last) - list.time(first))}`
-  const parts = [isFinished ? '' : 'not finished', reason?.replace(/\.$/, '') ?? '', plural(members.size, 'member')]
+  const parts = [
+    isFinished ? '' : 'not finished',
+    reason?.replace(/\.$/, '') ?? '',
+    formatQuantity(members.size, 'member'),
+  ]
   return { title: `Rebalance of ${group}${length}`, text: parts.filter((part) => part !== '').join(', ') }
 }

@@ -1,5 +1,5 @@
 /** Traffic against the releases: which one a broker resembles, and which clients one would refuse. */
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { API, apiName, vendorOfKey } from '../../catalog/api-keys.ts'
 import type { ClientProfile } from '../../analysis/summary/client-profiles.ts'
@@ -50,7 +50,7 @@ function describeVendorKeys(announced: readonly Announced[]): string[] {
   const vendors = announced.flatMap(({ apiKey }) => vendorOfKey(apiKey) ?? [])
   return [...new Set(vendors)].map((vendor) => {
     const count = vendors.filter((one) => one === vendor).length
-    return `${plural(count, 'API')} outside Apache Kafka, probably ${vendor}'s`
+    return `${formatQuantity(count, 'API')} outside Apache Kafka, probably ${vendor}'s`
   })
 }
 

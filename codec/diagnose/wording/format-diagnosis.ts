@@ -1,6 +1,6 @@
 /** Puts a diagnosis into words: its explanations with their doubts, its root cause, or another protocol. */
 import { hexDigits } from '../../bytes/hex.ts'
-import { formatCount, plural } from '../../bytes/quantities.ts'
+import { formatCount, formatQuantity } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import { type Advice, joinAdvice, toAdvice } from '../../layout/advice.ts'
 import { adviseOnProblem } from '../../layout/format-problem.ts'
@@ -30,7 +30,7 @@ const PROTOCOL_NAMES: Record<ForeignProtocol, (facts: ExplanationDetails) => str
   postgres: (f) => `a PostgreSQL ${f.message}`,
   amqp: (f) => `the header of AMQP ${f.version}`,
   'line-breaks': (f) =>
-    `only line breaks, ${plural(Number(f.count), 'byte')} of CR and LF, as at the end of an HTTP header or from a telnet session`,
+    `only line breaks, ${formatQuantity(Number(f.count), 'byte')} of CR and LF, as at the end of an HTTP header or from a telnet session`,
   text: (f) => `plain text (${f.line})`,
 }
 
@@ -52,7 +52,7 @@ const ADVICE: Record<ForeignProtocol, string | { readonly remedy: string }> = {
 function describeSize({ size, hex, spells, follow }: ExplanationDetails, protocol: ForeignProtocol): string {
   if (size === undefined) return ''
   const text = spells === '' || protocol === 'tls' || protocol === 'postgres' ? '' : `, which spells "${spells}"`
-  return ` Kafka would read its first 4 bytes as the size ${size} (0x${hex})${text}, and ${plural(Number(follow), 'byte')} ${follow === 1 ? 'follows' : 'follow'}.`
+  return ` Kafka would read its first 4 bytes as the size ${size} (0x${hex})${text}, and ${formatQuantity(Number(follow), 'byte')} ${follow === 1 ? 'follows' : 'follow'}.`
 }
 
 function adviseOnForeign({ protocol, facts }: Foreign): Advice {
@@ -68,7 +68,7 @@ export const formatForeign = ({ protocol, facts }: Foreign): string => joinAdvic
 
 /** The note on a line break after a frame. */
 export const formatNewline = (count: number): string =>
-  `A newline (${plural(count, 'byte')}) follows the frame, as echo and editors add one. It was skipped; a broker would read it as the start of the next size.`
+  `A newline (${formatQuantity(count, 'byte')}) follows the frame, as echo and editors add one. It was skipped; a broker would read it as the start of the next size.`
 
 /** The words for a mistake in the whole frame need no number of places. */
 const countPlaces = (code: ExplanationCode, facts: ExplanationDetails = {}): number =>

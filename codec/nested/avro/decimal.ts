@@ -1,7 +1,7 @@
 /** Avro's decimal and big-decimal, to text and back. The unscaled value is big-endian two's complement. */
 import { concat } from '../../bytes/byte-arrays.ts'
 import { hexDecode, hexEncode } from '../../bytes/hex.ts'
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 import { encodeScalar } from '../../bytes/scalars.ts'
 import { unzigzag32, uvarintAt, varintEnd } from '../../bytes/varint.ts'
 import type { ParsedBytes } from '../../layout/notation.ts'
@@ -46,10 +46,12 @@ export function parseDecimal(text: string, { precision, scale, size }: DecimalTy
   if (sign === undefined) return NOT_DECIMAL
   const hasTooManyDigits = whole.replace(/^0+/, '').length > precision - scale || /[1-9]/.test(fraction.slice(scale))
   if (hasTooManyDigits)
-    return { message: `at most ${plural(precision - scale, 'digit')} before the point, and ${scale} after it` }
+    return { message: `at most ${formatQuantity(precision - scale, 'digit')} before the point, and ${scale} after it` }
   if (whole.length + scale > MAX_DECIMAL_DIGITS) return TOO_LONG
   const value = encodeUnscaled(sign, whole + fraction.slice(0, scale).padEnd(scale, '0'), size)
-  return size !== undefined && value.length > size ? { message: `too large for ${plural(size, 'byte')}` } : { value }
+  return size !== undefined && value.length > size
+    ? { message: `too large for ${formatQuantity(size, 'byte')}` }
+    : { value }
 }
 
 /** The scale is the number of digits after the point. */

@@ -1,5 +1,5 @@
 /** The entry point for loading users' schemas. Parsers and readers are imported with the first schema. */
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import {
   MAX_SCHEMA_FILES,
@@ -43,7 +43,7 @@ export function formatSchemaProblems(problems: readonly SchemaProblem[]): string
   const skipped = [...new Set(problems.flatMap(({ skipReason }) => skipReason ?? []))].map((reason) => {
     const files = problems.filter(({ skipReason }) => skipReason === reason).map(({ file }) => file)
     const more = files.length > MAX_NAMED ? ` and ${files.length - MAX_NAMED} more` : ''
-    const count = plural(files.length, 'file')
+    const count = formatQuantity(files.length, 'file')
     return visibleText(`Skipped ${count} (${reason}): ${files.slice(0, MAX_NAMED).join(', ')}${more}.`)
   })
   return [...problems.filter(({ skipReason }) => skipReason === undefined).map(formatSchemaProblem), ...skipped]

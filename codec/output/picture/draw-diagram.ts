@@ -1,6 +1,6 @@
 /** The diagram that protocols are described with: four bytes in a row, under the numbers of their 32 bits. */
 import type { Range } from '../../bytes/range.ts'
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 import { drawBrackets } from './brackets.ts'
 import { type Colours, coloursOf } from './colours.ts'
 import { fittingText, textWidth, type Area, type PictureBox, type PictureShape } from './shapes.ts'
@@ -138,7 +138,7 @@ function cellsOf(part: ShownPart, column: number): Cell[] {
   if (end - start <= MAX_FIELD_BYTES) return cellsFor(start, end)
   const from = start + 2 * COLUMNS - column
   const to = end - COLUMNS - ((end - from) % COLUMNS)
-  const text = `… ${plural(to - from, 'byte')} …`
+  const text = `… ${formatQuantity(to - from, 'byte')} …`
   const row = Array.from({ length: COLUMNS }, (_, i) => ({
     part,
     text: i === COLUMNS / 2 - 1 ? text : '',

@@ -4,7 +4,7 @@ import type { Layout } from '../../layout/layout.ts'
 import { isIndexed } from '../../layout/path.ts'
 import { contentStart } from '../../layout/read-value.ts'
 import type { Region } from '../../layout/shape.ts'
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 import { labelValue } from '../row/labels.ts'
 import { explainValue } from '../row/explain-value.ts'
 
@@ -86,7 +86,7 @@ const inElement = (part: FramePart, element: number | undefined): FramePart =>
 function restOf(layout: Layout, list: number, first: number, last: number, count: number): FramePart {
   const [start, end] = [layout.start(first), layout.end(last)]
   const { region } = layout.shape(first)
-  const value = plural(end - start, 'byte')
+  const value = formatQuantity(end - start, 'byte')
   return {
     row: first,
     path: layout.path(list),

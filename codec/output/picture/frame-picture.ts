@@ -4,7 +4,7 @@ import { visibleText } from '../../bytes/visible-text.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import type { Layout, LayoutSubject } from '../../layout/layout.ts'
 import { nameRegion } from '../../layout/shape.ts'
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 import { specLabel } from '../row/spec-label.ts'
 import { addBrackets } from './brackets.ts'
 import { COLOURS, type Colours, darkColours, type Theme } from './colours.ts'
@@ -180,7 +180,7 @@ export function captionFor(
   part?: Range & { readonly name: string },
 ): string {
   const whole = `${specLabel(spec)}${origin ? ', decompressed' : ''}`
-  const size = plural(bytes.length, 'byte')
+  const size = formatQuantity(bytes.length, 'byte')
   if (part === undefined) return `${whole}, ${size}`
   return `${whole}: ${part.name === '' ? '' : `${part.name}, `}${String(part.end - part.start)} of ${size}`
 }

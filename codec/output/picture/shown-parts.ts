@@ -3,7 +3,7 @@ import type { Range } from '../../bytes/range.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { hexPairs, secretsIn } from '../../layout/secrets.ts'
 import type { Region } from '../../layout/shape.ts'
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 import { NULL_LENGTH } from '../row/labels.ts'
 import { frameParts, type FramePart } from './frame-parts.ts'
 
@@ -40,7 +40,7 @@ export function shownParts(
   const next = parts[MAX_PARTS]
   if (!next) return parts
   const [count, end] = [parts.length - MAX_PARTS, parts.at(-1)!.end]
-  const value = plural(end - next.start, 'byte')
+  const value = formatQuantity(end - next.start, 'byte')
   return [
     ...parts.slice(0, MAX_PARTS),
     { ...next, name: `${String(count)} more fields`, content: next.start, end, value },

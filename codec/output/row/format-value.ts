@@ -1,5 +1,5 @@
 /** The value of a row as one line of text, and its kind, which decides how it looks. */
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 import { hexDigits, hexEncode } from '../../bytes/hex.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { quotedText } from '../../bytes/visible-text.ts'
@@ -26,7 +26,10 @@ export function formatValue(layout: Layout, row: number, showSecrets = false): S
   const shape = layout.shape(row)
   if (shape.secret === true && !showSecrets && layout.end(row) > layout.start(row)) return { text: MASK, look: 'plain' }
   if (shape.role === 'undecoded' || shape.role === 'opaque' || isOpened(layout, row))
-    return { text: plural(layout.content(row)?.length ?? layout.end(row) - layout.start(row), 'byte'), look: 'count' }
+    return {
+      text: formatQuantity(layout.content(row)?.length ?? layout.end(row) - layout.start(row), 'byte'),
+      look: 'count',
+    }
   const summary = summarizeRow(layout, row)
   if (summary !== undefined) return { text: summary, look: shape.role === 'group' ? 'count' : 'plain' }
   const content = layout.content(row)
@@ -34,7 +37,7 @@ export function formatValue(layout: Layout, row: number, showSecrets = false): S
   switch (shape.code) {
     case 'records':
     case 'compactRecords':
-      return { text: plural(content.length, 'byte'), look: 'count' }
+      return { text: formatQuantity(content.length, 'byte'), look: 'count' }
     case 'string':
     case 'compactString':
     case 'rawText':
@@ -56,7 +59,8 @@ export const signedText = (value: unknown): string => (Object.is(value, -0) ? '-
 function showValue({ code, role }: NodeShape, value: Value | undefined): ShownValue {
   if (value === null) return { text: 'null', look: 'null' }
   if (value === undefined || typeof value === 'object') return NO_VALUE
-  if (code === 'array' || code === 'compactArray') return { text: plural(Number(value), 'element'), look: 'count' }
+  if (code === 'array' || code === 'compactArray')
+    return { text: formatQuantity(Number(value), 'element'), look: 'count' }
   if (role === 'tagCount' && Number(value) === 0) return { text: '0', look: 'idle' }
   if (role === 'checksum') return { text: `0x${hexDigits(Number(value), 8)}`, look: 'plain' }
   return { text: signedText(value), look: 'plain' }
@@ -68,7 +72,7 @@ export function bytesText(bytes: Uint8Array): string {
   const text = printable(bytes.subarray(0, MAX_CHARACTERS * 3), bytes.length > MAX_CHARACTERS * 3)
   if (text !== null) return quotedText(text, MAX_CHARACTERS)
   const hex = hexText(bytes, MAX_HEX_BYTES)
-  return bytes.length > MAX_HEX_BYTES ? `${hex} ${plural(bytes.length, 'byte')}` : hex
+  return bytes.length > MAX_HEX_BYTES ? `${hex} ${formatQuantity(bytes.length, 'byte')}` : hex
 }
 
 /** `07 6f 72`, at most `limit` bytes before an ellipsis. */

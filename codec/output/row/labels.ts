@@ -5,7 +5,7 @@
 import type { Layout } from '../../layout/layout.ts'
 import type { NodeShape } from '../../layout/shape.ts'
 import { formatValue, type ShownValue } from './format-value.ts'
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 
 /** `compact_string?`, `compact []TopicData`. A question mark means nullable. */
 export function labelType({ type, nullable, code }: Pick<NodeShape, 'type' | 'nullable'> & Partial<NodeShape>): string {
@@ -41,7 +41,8 @@ export function labelValue(layout: Layout, row: number, showSecrets = false): Va
     const length = Number(layout.value(row))
     if (length === -1 && encoding !== 'zigzag')
       return { text: 'null', look: 'null', encoding: `stored as ${isCompact ? 0 : -1}` }
-    if (length >= 0) return { text: plural(length, /count/i.test(role) ? 'element' : 'byte'), look: 'count', encoding }
+    if (length >= 0)
+      return { text: formatQuantity(length, /count/i.test(role) ? 'element' : 'byte'), look: 'count', encoding }
   }
   // JSON is easier to read without a second layer of quotes.
   if (/^"[[{].*\\"/.test(shown.text))

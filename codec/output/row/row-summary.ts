@@ -2,7 +2,7 @@
  * The text that replaces the plain value of two kinds of row inside a record's key or value: the Protobuf message
  * indexes after a schema id, and the tokens of JSON. They are recognised by their description key, `words`.
  */
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { childRows } from '../../message/value.ts'
@@ -16,7 +16,7 @@ export function summarizeRow(layout: Layout, row: number): string | undefined {
     const indexes = childRows(layout.tape, row)
       .slice(1)
       .map((child) => Number(layout.value(child)))
-    return indexes.length === 0 ? '[0]' : `${plural(indexes.length, 'element')}: [${indexes.join(', ')}]`
+    return indexes.length === 0 ? '[0]' : `${formatQuantity(indexes.length, 'element')}: [${indexes.join(', ')}]`
   }
   if (words !== 'json.syntax' && (words !== 'json.value' || code === 'none')) return undefined
   // JSON is already escaped.

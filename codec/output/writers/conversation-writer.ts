@@ -1,6 +1,6 @@
 /** Writes a conversation as text, JSON Lines, pcapng or raw frames: filtered, and with its secrets masked. */
 import { concat } from '../../bytes/byte-arrays.ts'
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import { ExchangeTracker, isFirst } from '../../analysis/exchanges.ts'
 import { type Exchange, type Filter, matchesFilter } from '../../analysis/filter/filter.ts'
@@ -120,7 +120,7 @@ export class ConversationWriter {
     const count = this.lateCloses
     return count === 0
       ? []
-      : [`"closed" is missing for ${plural(count, 'connection')} whose last line was already printed.`]
+      : [`"closed" is missing for ${formatQuantity(count, 'connection')} whose last line was already printed.`]
   }
 
   /** Consumes frames in the order of the list. Without a filter, JSON Lines, pcapng and raw can be given any subset. */

@@ -14,7 +14,7 @@ import { formatRemark } from '../../diagnose/remarks.ts'
 import { formatProblem } from '../../layout/format-problem.ts'
 import { maskHex } from '../../layout/secrets.ts'
 import { otherPeer } from '../../net/byte-stream.ts'
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 import type { FrameLine } from './line-types.ts'
 import { joinMarks, markToJson, type UnseenMark } from '../../conversation/unseen-mark.ts'
 
@@ -233,7 +233,8 @@ function listProblems(list: FrameList, index: number, bytes: Uint8Array, clientI
 }
 
 /** A gap has the length 0 if the input does not say how long it is, as for a field that a log leaves out. */
-const formatGapLength = (length: number): string => (length > 0 ? plural(length, 'byte') : 'an unknown number of bytes')
+const formatGapLength = (length: number): string =>
+  length > 0 ? formatQuantity(length, 'byte') : 'an unknown number of bytes'
 
 /** Keep this wording: input/json/frame-lines.ts parses it to find the gaps of saved frames. */
 function listGaps(gaps: readonly Gap[], missing: number): string[] {
@@ -241,5 +242,5 @@ function listGaps(gaps: readonly Gap[], missing: number): string[] {
     return gaps.map(
       ({ at, length }) => `The input lacks ${formatGapLength(length)} of the frame at offset ${String(at)}.`,
     )
-  return [`The input lacks the ${missing > 0 ? `last ${plural(missing, 'byte')}` : 'end'} of the frame.`]
+  return [`The input lacks the ${missing > 0 ? `last ${formatQuantity(missing, 'byte')}` : 'end'} of the frame.`]
 }

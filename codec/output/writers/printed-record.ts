@@ -3,7 +3,7 @@ import { hexEncode } from '../../bytes/hex.ts'
 import { quotedText, visibleText } from '../../bytes/visible-text.ts'
 import { decodeHeaderValue } from '../../analysis/records/header-value.ts'
 import { asShown, type PrintedPart } from '../../input/tools/printed-record.ts'
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 import { formatTimestamp } from './format-timestamp.ts'
 
 const MAX_SHOWN_LENGTH = 300
@@ -43,7 +43,7 @@ export function describePrinted({ record: whole, part }: PrintedPart, showSecret
     ),
   ].filter((detail) => detail !== false)
   const sizeOf = (name: PrintedPart['part']): string =>
-    record[name] ? plural(record[name].length, 'byte') : caveats[name] ? 'not printed' : 'null'
+    record[name] ? formatQuantity(record[name].length, 'byte') : caveats[name] ? 'not printed' : 'null'
   const origin = details.length === 0 ? '' : ` of ${details.join(', ')}`
   const absent = part === 'key' && !value ? `; the value is ${sizeOf('value')}` : ''
   return `${part === 'key' ? 'Key' : 'Value'}${origin}: ${sizeOf(part)}${record.truncated?.includes(part) ? ', truncated' : ''}${absent}`

@@ -1,6 +1,6 @@
 /** The mirror rule: a response has the subjects of its request, and what it chooses or returns comes from the request. */
 import { sameBytes } from '../../bytes/byte-arrays.ts'
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 import { API } from '../../catalog/api-keys.ts'
 import type { Field } from '../field.ts'
 import type { Pair, Report, RulesByField, StructRule } from './breach.ts'
@@ -189,8 +189,8 @@ const hasResultForEach =
     report({
       field,
       asked,
-      title: `${name} has ${plural(field.number, 'element')}, but ${askedName} has ${show(asked)}.`,
-      label: `Should have ${plural(asked.number, 'element')}`,
+      title: `${name} has ${formatQuantity(field.number, 'element')}, but ${askedName} has ${show(asked)}.`,
+      label: `Should have ${formatQuantity(asked.number, 'element')}`,
       rule: 'The response has one result for each element of the request, in the same order.',
     })
   }

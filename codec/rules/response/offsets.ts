@@ -2,7 +2,7 @@
  * The offsets rule: a consumer can advance with the records, they lie within the limits that the response states, and a
  * start or an end is a real offset. A gap proves nothing, because compaction leaves gaps.
  */
-import { plural } from '../../bytes/quantities.ts'
+import { formatQuantity } from '../../bytes/quantities.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import type { Field } from '../field.ts'
 import type { Breach, Pair, Report, RulesByField, StructRule } from './breach.ts'
@@ -54,7 +54,7 @@ function findDisorder(batches: readonly Batch[]): Breach | undefined {
     if (last - first + 1 < count && Number.isSafeInteger(last))
       return {
         field: field.get('lastOffsetDelta'),
-        title: `A batch has ${plural(count, 'record')}, but its last offset delta is ${last - first}.`,
+        title: `A batch has ${formatQuantity(count, 'record')}, but its last offset delta is ${last - first}.`,
         label: `Should be at least ${count - 1}`,
         rule: 'Every record has its own offset, and lastOffsetDelta covers them all.',
       }

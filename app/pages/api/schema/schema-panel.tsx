@@ -2,10 +2,10 @@
 import { type CSSProperties, type KeyboardEvent, Fragment, useLayoutEffect, useMemo, useRef } from 'react'
 import {
   type FieldSchema,
+  formatQuantity,
   getMessage,
   type Layout,
   type MessageSchema,
-  plural,
   schemaLines,
   schemaToJson,
   type Side,
@@ -119,7 +119,7 @@ export function SchemaPanel({ side }: { readonly side: Side }) {
       <div className="schema-head">
         <code>{schema.name}.json</code>
         <Phrase as="span">
-          {plural(fieldCount(schema), 'field')}, {lo === hi ? `version ${lo}` : `versions ${lo} to ${hi}`}
+          {formatQuantity(fieldCount(schema), 'field')}, {lo === hi ? `version ${lo}` : `versions ${lo} to ${hi}`}
         </Phrase>
         <button type="button" onClick={() => void copyAndSay('The schema', schemaToJson(schema, about))}>
           Copy schema

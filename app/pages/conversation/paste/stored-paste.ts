@@ -1,5 +1,5 @@
 /** Preserves a paste and its edits: in memory while the user visits other pages, and in the browser's storage. */
-import { formatNumber, plural, specLabel, sumOf, visibleText } from '../../../../codec/index.ts'
+import { formatNumber, formatQuantity, specLabel, sumOf, visibleText } from '../../../../codec/index.ts'
 import { createAutosave, type DocumentSnapshot } from '../../../document/autosave.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { claimDocument, storedDocuments } from '../../../features/recent/site-storage.ts'
@@ -183,7 +183,8 @@ const nameFrame = ({ foreign, spec }: FoundFrame): string => (foreign ? foreignP
 function describeRecords(frames: readonly FoundFrame[]): string {
   const topic = frames[0]!.printed?.record.topic
   return (
-    plural(countRecords(frames.filter(({ printed }) => printed)), 'record') + (topic ? ` of ${visibleText(topic)}` : '')
+    formatQuantity(countRecords(frames.filter(({ printed }) => printed)), 'record') +
+    (topic ? ` of ${visibleText(topic)}` : '')
   )
 }
 

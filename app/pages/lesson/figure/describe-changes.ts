@@ -1,5 +1,5 @@
 /** The answer of a figure whose bytes are those of no preset. Bytes are in backticks. */
-import { capitalise, formatNames, hexEncode, plural } from '../../../../codec/index.ts'
+import { capitalise, formatNames, formatQuantity, hexEncode } from '../../../../codec/index.ts'
 import { numberWord } from '../../../text/fill-text.ts'
 import type { FigureChanges, MeasuredField, NamedField } from './figure-changes.ts'
 
@@ -20,9 +20,9 @@ function describeExtent({ extent, ...field }: MeasuredField): string {
     case 'null':
       return `The field ${nameOf(field)} is null, which is written as ${code(extent.length)}.`
     case 'content':
-      return `The field ${nameOf(field)} holds ${plural(extent.size, 'byte')}, so its length is written as ${code(extent.length)}${extent.isZigzag ? ZIGZAG_NOTE : ''}.`
+      return `The field ${nameOf(field)} holds ${formatQuantity(extent.size, 'byte')}, so its length is written as ${code(extent.length)}${extent.isZigzag ? ZIGZAG_NOTE : ''}.`
     case 'stream':
-      return `The stream ${extent.size === extent.startSize ? 'still' : 'now'} has ${plural(extent.size, 'byte')}.`
+      return `The stream ${extent.size === extent.startSize ? 'still' : 'now'} has ${formatQuantity(extent.size, 'byte')}.`
   }
 }
 

@@ -2,7 +2,7 @@
 import { type ReactNode, useId, useMemo, useState } from 'react'
 import ENCODED from 'virtual:figure-frames'
 import { useStore } from 'zustand'
-import { base64Decode, getApi, plural, sameBytes } from '../../../../codec/index.ts'
+import { base64Decode, formatQuantity, getApi, sameBytes } from '../../../../codec/index.ts'
 import type { DocumentState } from '../../../document/byte-document.ts'
 import { Prose } from '../../../features/article/prose.tsx'
 import { Calculator } from '../../../features/calculator/calculator.tsx'
@@ -182,7 +182,7 @@ const SizeBar = ({ name, size, max }: { readonly name: string; readonly size: nu
     <svg aria-hidden="true">
       <rect width={`${Math.round((100 * size) / max)}%`} height="100%" rx="2" />
     </svg>
-    <b>{plural(size, 'byte')}</b>
+    <b>{formatQuantity(size, 'byte')}</b>
   </p>
 )
 
