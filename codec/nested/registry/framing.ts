@@ -7,7 +7,7 @@ import { unzigzag32, uvarintAt, varintEnd } from '../../bytes/varint.ts'
 import { indexEnds } from './prefix-format.ts'
 import type { Notation } from '../../layout/notation.ts'
 import type { RecordHeader } from '../../records/value.ts'
-import { isJsonDocument } from '../values/is-json.ts'
+import { isJsonDocument } from '../values/json.ts'
 import type { MessageSelector, RecordPart, Schemas } from '../values/types.ts'
 
 export const FRAMING_NAMES = {

@@ -8,23 +8,41 @@ import type { NestedFormat } from '../nested-format.ts'
 import { shapeOn } from '../row-helpers.ts'
 import { JSON_TEXT } from '../plain-formats.ts'
 import type { Value } from '../../schema/types.ts'
-import { isValidJson, isJsonDocument } from './is-json.ts'
 import { MAX_VALUE_DEPTH, ValueError, type ValueType } from './types.ts'
 
 /** A longer document is one row. */
 export const MAX_BYTES_WITH_ROWS = 1 << 18
 
-/** Valid JSON in one line; undefined if it is not UTF-8. A line break can only be between tokens. */
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** Only objects and arrays count as documents: the key `42` is more likely text. */
+function beginsDocument(bytes: Uint8Array): boolean {
+  let at = 0
+  while (bytes[at] === 0x20 || bytes[at] === 0x0a || bytes[at] === 0x0d || bytes[at] === 0x09) at++
+  return bytes[at] === 0x7b || bytes[at] === 0x5b
+}
+
+/** Whether strings are valid UTF-8 is not checked. */
+export const isJsonDocument = (bytes: Uint8Array): boolean => beginsDocument(bytes) && isJson(utf8Decode(bytes))
+
+/** The JSON in one line; undefined if it is not JSON or not UTF-8. A line break can only be between tokens. */
 function readJson(bytes: Uint8Array): string | undefined {
   const text = utf8Decode(bytes)
-  if (text.includes('\ufffd') && !isUtf8(bytes, 0, bytes.length)) return undefined
+  if (!isJson(text) || (text.includes('\ufffd') && !isUtf8(bytes, 0, bytes.length))) return undefined
   return text.includes('\n') || text.includes('\r') || text.includes('\t')
     ? text.replace(/[\n\r\t][\n\r\t ]*/g, '')
     : text
 }
 
 export const readJsonDocument = (bytes: Uint8Array): string | undefined =>
-  isJsonDocument(bytes) ? readJson(bytes) : undefined
+  beginsDocument(bytes) ? readJson(bytes) : undefined
 
 /** The bytes as text, unless they are invalid UTF-8 or have control characters other than tabs and line breaks. */
 export function decodePlainText(bytes: Uint8Array): string | undefined {
@@ -65,12 +83,12 @@ const QUOTE = 0x22
 const BACKSLASH = 0x5c
 
 const encodeToken = (value: Value): Uint8Array => {
-  if (typeof value === 'string' && isValidJson(utf8Encode(value))) return utf8Encode(value)
+  if (typeof value === 'string' && isJson(value)) return utf8Encode(value)
   throw new EncodeError('value', 'a JSON value', describe(value))
 }
 
 const encodeStringContent = (value: Value): Uint8Array => {
-  if (typeof value === 'string' && isValidJson(utf8Encode(`"${value}"`))) return utf8Encode(value)
+  if (typeof value === 'string' && isJson(`"${value}"`)) return utf8Encode(value)
   throw new EncodeError('value', 'text with its quotes and backslashes escaped', describe(value))
 }
 
@@ -190,13 +208,12 @@ export const JSON_TYPE: ValueType = {
   name: '',
   files: [],
   decode: (bytes, start) => {
-    const content = bytes.subarray(start)
-    const json = isValidJson(content) ? readJson(content) : undefined
+    const json = readJson(bytes.subarray(start))
     if (json === undefined) throw new ValueError(start, 'it is not valid JSON')
     return { json, end: bytes.length }
   },
   addRows: (tape, start, end, region) => {
-    if (end - start <= MAX_BYTES_WITH_ROWS && isValidJson(tape.bytes.subarray(start, end)))
+    if (end - start <= MAX_BYTES_WITH_ROWS && isJson(utf8Decode(tape.bytes.subarray(start, end))))
       new JsonRows(tape, start, end, region).document()
     else JSON_TEXT.read(tape, start, end, region, new Map())
   },

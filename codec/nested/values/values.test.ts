@@ -34,7 +34,7 @@ import {
   trueRecords,
   VALUE_CAPTURES,
 } from '../../testdata/values.ts'
-import { isValidJson } from './is-json.ts'
+import { isJsonDocument } from './json.ts'
 
 await loadCodecs()
 const schemas = await loadSchemas({ files: schemaFiles() })
@@ -212,7 +212,7 @@ describe('mutated input', () => {
     )
   })
 
-  it('is JSON exactly if JSON.parse accepts it', () => {
+  it('is a JSON document exactly if JSON.parse gives an object or an array', () => {
     const pieces = fc.string({
       unit: fc.constantFrom(...Array.from('{}[]",:\\-+.eEu01 \n\0'), 'null', 'true'),
       maxLength: 3,
@@ -221,8 +221,8 @@ describe('mutated input', () => {
       fc.property(fc.json({ maxDepth: 2 }), fc.nat(), fc.nat(2), pieces, (json, offset, count, piece) => {
         const at = offset % (json.length + 1)
         const text = json.slice(0, at) + piece + json.slice(at + count)
-        const parses = expect(() => JSON.parse(text) as unknown)
-        ;(isValidJson(utf8Encode(text)) ? parses.not : parses).toThrow()
+        const parsesAsDocument = expect(() => expect(JSON.parse(text)).toBeInstanceOf(Object))
+        ;(isJsonDocument(utf8Encode(text)) ? parsesAsDocument.not : parsesAsDocument).toThrow()
       }),
       { numRuns: runs(4000) },
     )

@@ -7,7 +7,7 @@ import { utf8Encode } from '../../bytes/utf8.ts'
 import { Writer } from '../../bytes/writer.ts'
 import type { BatchContext, ListedRecord } from '../../analysis/records/listed-record.ts'
 import type { RecordOrigin } from '../../analysis/filter/record-scan.ts'
-import { isJsonDocument } from '../../nested/values/is-json.ts'
+import { isJsonDocument } from '../../nested/values/json.ts'
 import { CSV_HEADER, formatLineEnd, formatLineStart, formatRecord, type RecordFormat } from './record-lines.ts'
 import { formatTimestamp } from './format-timestamp.ts'
 
