@@ -81,7 +81,7 @@ function parseValues({ source, line, isLast }: TextSection): unknown[] | undefin
   const lines = Array.from({ length: source.lineCount }, (_, i) => source.line(i).trim())
   const [first = '', second = ''] = lines.filter((text) => text !== '')
   if (line > 0 || (first.startsWith('{') && first.endsWith('}') && second.startsWith('{')))
-    return lines.flatMap((text, i) => (text === '' ? [] : [parseExactJson(text, `line ${line + i + 1}`)]))
+    return lines.flatMap((text, i) => (text === '' ? [] : [parseExactJson(text, '', line + i + 1)]))
   return isLast ? [parseExactJson(source.text)] : undefined
 }
 

@@ -5,17 +5,31 @@ import { runs } from '../testdata/runs.ts'
 import { parseExactJson } from './exact-json.ts'
 
 it.each([
-  ['[{"name":"trail",},]', 'a name in double quotes at column 18 of the JSON text, but found }'],
-  ['[{"name":"trail"},]', 'a value at column 19 of the JSON text, but found ]'],
-  ['{"a": [1, 2\n  "b"]}\n', 'a comma or ] at line 2, column 3 of the JSON text, but found "'],
-  ["{'a': 1}", "a name in double quotes or } at column 2 of the JSON text, but found '"],
-  ['{"a" 1}', 'a colon at column 6 of the JSON text, but found 1'],
-  ['[12345678901234567890, None]', 'a value at column 24 of the JSON text, but found None'],
-  ['["a\\x"]', 'a value or ] at column 2 of the JSON text, but found an unterminated or invalid string'],
-  ['{"a":', 'a value at column 6 of the JSON text, but found its end'],
-  ['{} {}', 'nothing more at column 4 of the JSON text, but found {'],
+  ['[{"name":"trail",},]', 'line 1, column 18: property name expected'],
+  ['[{"name":"trail"},]', 'line 1, column 19: value expected'],
+  ['{"a": [1, 2\n  "b"]}\n', 'line 2, column 3: comma expected'],
+  ['{"a": [1, 2\r\n\r\n  "b"]}', 'line 3, column 3: comma expected'],
+  ["{'a': 1}", "line 1, column 2: unexpected ' (U+0027). Use straight double quotes"],
+  ['{"a" 1}', 'line 1, column 6: colon expected'],
+  ['[12345678901234567890, None]', 'line 1, column 24: unexpected None'],
+  ['["a\\x"]', 'line 1, column 2: invalid escape character'],
+  ['["a]', 'line 1, column 2: unexpected end of string'],
+  ['{"a":', 'line 1, column 6: value expected'],
+  ['', 'line 1, column 1: value expected'],
+  ['{} {}', 'line 1, column 4: end of file expected'],
+  ['[1] // one', 'line 1, column 5: invalid comment token'],
 ])('says what is wrong in %s, and where', (text, expected) => {
-  expect(() => parseExactJson(text, 'body.Topics')).toThrow(`body.Topics: expected ${expected}`)
+  expect(() => parseExactJson(text, 'body.Topics')).toThrow(
+    `body.Topics: expected valid JSON, but found an error at ${expected}`,
+  )
+})
+
+it('counts lines from the one that it is given', () => {
+  expect(() => parseExactJson('[\n1 2]', '', 40)).toThrow('line 41, column 3')
+})
+
+it('refuses brackets that never close, however many they are', () => {
+  expect(() => parseExactJson('['.repeat(100_000))).toThrow('line 1, column 501: nested more than 500 levels deep')
 })
 
 it('finds a mistake in every text that is not JSON', () => {

@@ -1,5 +1,6 @@
 /** Reads JSON without loss: whole numbers beyond 2^53 become bigint. Brokers write them as plain numbers. */
-import { findJsonSyntaxError } from './json-syntax-error.ts'
+import { EncodeError } from '../bytes/encode-error.ts'
+import { findJsonError } from './json-error.ts'
 
 /** More digits than any field can hold. JSON.parse handles longer exponents and returns infinity. */
 const MAX_DIGITS = 400
@@ -14,13 +15,20 @@ const LOOKS_MARKED = /^"(?:[\uf8fe\uf8ff]|\\uf8f[ef])/i
 
 /**
  * Like JSON.parse, but with bigint for whole numbers that a double cannot hold exactly. Throws EncodeError, with `path`,
- * if the text is not JSON.
+ * if the text is not JSON. It counts lines from `firstLine`.
  */
-export function parseExactJson(text: string, path = ''): unknown {
+export function parseExactJson(text: string, path = '', firstLine = 1): unknown {
   try {
     return parse(text)
-  } catch {
-    throw findJsonSyntaxError(text, path)
+  } catch (error) {
+    const found = findJsonError(text, { disallowComments: true })
+    if (!found) throw error
+    const { line, column, cause, advice } = found
+    throw new EncodeError(
+      path,
+      'valid JSON',
+      `an error at line ${firstLine + line - 1}, column ${column}: ${cause}${advice}`,
+    )
   }
 }
 

@@ -75,7 +75,7 @@ describe('encode', () => {
   it.each([
     ['{"groupId":5,"topics":[]}', 'GroupId'],
     ['{"groupId":"g","topics":[],"more":1}', 'more'],
-    ['{"groupId":', 'JSON text'],
+    ['{"groupId":', 'line 1, column 12: value expected'],
   ])('says what does not fit in %s, and ends with 1', async (json, message) => {
     const { status, out, notes } = await runWith(['encode', ...OPTIONS], json)
     expect({ status, out }).toEqual({ status: 1, out: '' })

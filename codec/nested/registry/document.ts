@@ -1,5 +1,6 @@
 /** The text of one schema, its JSON with positions, and errors that name a line. */
-import { type Node, type ParseError, parseTree, printParseErrorCode, visit } from 'jsonc-parser'
+import { type Node, parseTree } from 'jsonc-parser'
+import { findJsonError, type JsonError, TOO_DEEP } from '../../message/json-error.ts'
 import type { SchemaFile, SchemaKind, SchemaProblem } from '../values/types.ts'
 
 export interface SchemaDocument extends SchemaFile {
@@ -39,29 +40,13 @@ export function failAt({ name, text }: SchemaFile, { offset }: { readonly offset
 
 export const baseName = (path: string): string => path.split(/[/\\]/).at(-1)!
 
-/** The parser is recursive. */
-const MAX_JSON_DEPTH = 500
-
-function describeJsonError(text: string, code: string, offset: number): string {
-  const column = offset - text.slice(0, offset).lastIndexOf('\n')
-  if (code !== 'InvalidSymbol') return `${code.replace(/\B[A-Z]/g, ' $&').toLowerCase()} at column ${column}`
-  const point = text.codePointAt(offset)!
-  const character = String.fromCodePoint(point)
-  const advice = /['`\p{Pi}\p{Pf}„]/u.test(character) ? '. Use straight double quotes' : ''
-  return `unexpected ${character} (U+${point.toString(16).toUpperCase().padStart(4, '0')}) at column ${column}${advice}`
-}
+const describeJsonError = ({ cause, column, advice }: JsonError): string =>
+  cause === TOO_DEEP ? `The JSON is ${cause}.` : `Invalid JSON: ${cause} at column ${column}${advice}.`
 
 /** Comments are allowed, as in Avro's Java parser. Throws InvalidSchema. */
 export function parseJson(file: SchemaFile): Node {
-  let depth = 0
-  const enter = (offset: number): void => {
-    if (++depth > MAX_JSON_DEPTH)
-      failAt(file, { offset }, `The JSON is nested more than ${MAX_JSON_DEPTH} levels deep.`)
-  }
-  const leave = (): number => depth--
-  const onError = (code: ParseError['error'], offset: number): never =>
-    failAt(file, { offset }, `Invalid JSON: ${describeJsonError(file.text, printParseErrorCode(code), offset)}.`)
-  visit(file.text, { onObjectBegin: enter, onArrayBegin: enter, onObjectEnd: leave, onArrayEnd: leave, onError })
+  const error = findJsonError(file.text, { disallowComments: false })
+  if (error) throw new InvalidSchema(file.name, error.line, describeJsonError(error))
   return parseTree(file.text)!
 }
 
