@@ -140,3 +140,12 @@ export function segmentOf(shape: NodeShape, index: () => number): string {
   if (INDEXED_ROLES.has(shape.role)) return `.${shape.name}[${String(index())}]`
   return shape.name === '' ? '' : `.${shape.name}`
 }
+
+/** The path of an array rather than of its count. */
+export const withoutLead = (path: string): string =>
+  /(^|\.)records\[\d+\]\.length$/.test(path)
+    ? path
+    : path.replace(/\.length$/, '').replace(/(_tags\[\d+\])\.data$/, '$1')
+
+/** `IsrNodes` for `body.Topics[0].Partitions[2].IsrNodes[1]`. */
+export const fieldNameOf = (path: string): string => path.slice(path.lastIndexOf('.') + 1).replace(/\[\d*\]$/, '')

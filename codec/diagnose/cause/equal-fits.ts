@@ -11,7 +11,7 @@ import {
   WHOLE_FRAME_CODES,
 } from '../diagnosis.ts'
 import { NEIGHBOUR_MARGIN } from '../weights.ts'
-import { fieldNameOf } from '../hypotheses/sites.ts'
+import { fieldNameOf } from '../../layout/path.ts'
 
 export interface WithMisfit extends Explanation {
   /** The negative part of the score: the cost of the mistakes, and the implausible values after the fix. */

@@ -26,7 +26,7 @@ import { plausibility } from '../score/plausibility.ts'
 import { decodesCleanly, listSuspectValues } from '../severe-problems.ts'
 import { RIVAL_MARGIN } from '../weights.ts'
 import { fixOf, withSizeChange } from '../hypotheses/change-bytes.ts'
-import { fieldNameOf } from '../hypotheses/sites.ts'
+import { fieldNameOf } from '../../layout/path.ts'
 import { tryHypotheses } from './try-attempts.ts'
 
 const HYPOTHESES: readonly Hypothesis[] = [nullFields, wrongEncoding, wrongValueEncoding, surplusBytes]

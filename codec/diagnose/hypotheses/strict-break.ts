@@ -4,7 +4,7 @@ import type { Problem } from '../../layout/problem.ts'
 import { BATCH_HEADER, LOG_OVERHEAD } from '../../records/value.ts'
 import type { Break, Foreign } from '../diagnosis.ts'
 import { severeProblems, isStructural } from '../severe-problems.ts'
-import { withoutLead } from './sites.ts'
+import { withoutLead } from '../../layout/path.ts'
 
 export interface Breaks {
   readonly breaksAt?: Break

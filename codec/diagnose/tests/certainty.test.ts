@@ -9,7 +9,7 @@ import { bytesOf, messageVectors, nameOf } from '../../testdata/fixtures.ts'
 import { int32Bytes } from '../hypotheses/change-bytes.ts'
 import { diagnose } from '../diagnose.ts'
 import { formatRootCause } from '../wording/format-diagnosis.ts'
-import { sitesOf } from '../hypotheses/sites.ts'
+import { sitesOf } from '../../testdata/sites.ts'
 
 const NOTHING = new Uint8Array(0)
 /** Only every nth frame is used. */

@@ -13,8 +13,8 @@ import { runs } from '../../testdata/runs.ts'
 import { int16Bytes, int32Bytes } from '../hypotheses/change-bytes.ts'
 import { diagnose } from '../diagnose.ts'
 import { decodesCleanly } from '../severe-problems.ts'
-import type { Site } from '../hypotheses/sites.ts'
-import { sitesOf } from '../hypotheses/sites.ts'
+import type { Site } from '../../testdata/sites.ts'
+import { sitesOf } from '../../testdata/sites.ts'
 
 /** Inputs of each kind. `INPUTS=1000 npx vitest run --project unit codec/diagnose/tests/figures --testTimeout 600000` tries more. */
 const INPUTS = Number(process.env.INPUTS ?? runs(32))

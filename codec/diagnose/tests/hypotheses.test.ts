@@ -23,7 +23,7 @@ import { bytesOf } from '../../testdata/fixtures.ts'
 import { int32Bytes } from '../hypotheses/change-bytes.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
-import { sitesOf } from '../hypotheses/sites.ts'
+import { sitesOf } from '../../testdata/sites.ts'
 import type { Explanation, ExplanationCode } from '../diagnosis.ts'
 import { formatExplanation } from '../wording/format-diagnosis.ts'
 

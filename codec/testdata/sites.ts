@@ -1,7 +1,8 @@
 /** The positions of lengths, counts and tag buffers in a layout, up to where decoding failed. */
-import type { Layout } from '../../layout/layout.ts'
-import type { NodeShape } from '../../layout/shape.ts'
-import { contentStart } from '../../layout/read-value.ts'
+import type { Layout } from '../layout/layout.ts'
+import { withoutLead } from '../layout/path.ts'
+import type { NodeShape } from '../layout/shape.ts'
+import { contentStart } from '../layout/read-value.ts'
 
 export type SiteKind =
   | 'compact' // an unsigned varint, one more than the length
@@ -71,15 +72,6 @@ export function sitesOf(layout: Layout): readonly Site[] {
   const half = MAX_SITES / 2
   return sites.length <= MAX_SITES ? sites : [...sites.slice(0, half), ...sites.slice(-half)]
 }
-
-/** The path of an array rather than of its count. */
-export const withoutLead = (path: string): string =>
-  /(^|\.)records\[\d+\]\.length$/.test(path)
-    ? path
-    : path.replace(/\.length$/, '').replace(/(_tags\[\d+\])\.data$/, '$1')
-
-/** `IsrNodes` for `body.Topics[0].Partitions[2].IsrNodes[1]`. */
-export const fieldNameOf = (path: string): string => path.slice(path.lastIndexOf('.') + 1).replace(/\[\d*\]$/, '')
 
 function kindOf(shape: NodeShape): Pick<Site, 'kind' | 'of'> | undefined {
   switch (shape.role) {
