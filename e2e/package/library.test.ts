@@ -83,3 +83,12 @@ it('bundles crc32c alone to under 3 kB', async () => {
   expect(code).toContain('Int32Array')
   expect(code.length).toBeLessThan(3000)
 })
+
+it('exports from the root entry what the subpaths do, and nothing else', () => {
+  const output = runProgram(`
+    const root = await import('wirescope')
+    const parts = await Promise.all(['codec', 'conversation', 'format'].map((name) => import('wirescope/' + name)))
+    const entries = parts.flatMap(Object.entries)
+    console.log(entries.length - Object.keys(root).length, entries.every(([name, value]) => root[name] === value))`)
+  expect(output).toBe('0 true')
+})
