@@ -1,4 +1,4 @@
-/** What a response is by one of its explanations, in the version of its request: its values, and the rules that it breaks. */
+/** What a message is by one of its explanations, in the version that it should have: its values, and the rules that it breaks. */
 import { decodePlain } from '../../frame/decode.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { checkResponse, fieldAt, isReadable, type ResponseMismatch } from '../../rules/response/check-response.ts'
@@ -36,4 +36,13 @@ function checkInOwnVersion(response: Layout, request: Layout): ResponseMismatch[
   const ownRequest = converted && 'layout' in converted ? converted.layout : undefined
   const pairing = checkResponse(response, request).filter(({ code }) => code !== 'response-version')
   return [...pairing, ...checkResponse(response, ownRequest).filter(({ kind }) => kind !== 'pairing')]
+}
+
+/** The values of a request by one of its explanations, in its stated version. Undefined if that cannot express them. */
+export function findStatedBody(explanation: Explanation, bytes: Uint8Array): Value | undefined {
+  const { code, fix, rewrite } = explanation
+  if (rewrite) return valuesOf(decodePlain(rewrite.bytes, rewrite.spec)).body
+  if (!fix || code === 'other-version') return undefined
+  const request = decodeAsExplained(bytes, explanation)
+  return isReadable(fieldAt(request, 'body')) ? valuesOf(request).body : undefined
 }

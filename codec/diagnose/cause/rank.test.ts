@@ -1,6 +1,6 @@
-/** What a known request does to the order of a response's explanations. */
+/** The order of a request's explanations, and what a known request does to that of its response's. */
 import fc from 'fast-check'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { sameBytes, spliced } from '../../bytes/byte-arrays.ts'
 import { hexDecode, hexEncode } from '../../bytes/hex.ts'
 import { getApi } from '../../catalog/apis.ts'
@@ -197,4 +197,55 @@ it('does not prefer an older version that only skips a broken tagged field', () 
   const at = response.start(response.at(response.bytes.indexOf(0x6b)))
   const broken = response.bytes.with(at, response.bytes[at]! - 1)
   expect(explain(broken, layOut(api, 'request', 18, {}))[0]!.fixed).toEqual(response.bytes)
+})
+
+function explainRequest(bytes: Uint8Array): { explanation: Explanation; stated: Uint8Array }[] {
+  return diagnose(bytes).explanations.map((explanation) => ({
+    explanation,
+    stated: spliced(bytes, listRepairs(explanation).at(-1)?.fix.changes ?? []),
+  }))
+}
+
+const MEMBER = { groupId: 'millers', memberId: 'mill-1-a7', groupInstanceId: null }
+const WITHOUT_INSTANCE = {
+  JoinGroup: (count: number) => ({
+    ...MEMBER,
+    protocolType: 'consumer',
+    protocols: repeat(count, (i) => ({ name: `range-${i}` })),
+  }),
+  SyncGroup: (count: number) => ({ ...MEMBER, assignments: repeat(count, (i) => ({ memberId: `mill-${i}` })) }),
+  OffsetCommit: (count: number) => ({
+    ...MEMBER,
+    topics: repeat(count, (i) => ({ name: `grain-${i}`, partitions: [{ committedOffset: 5n }] })),
+  }),
+}
+
+describe.each([
+  ['JoinGroup', 5],
+  ['SyncGroup', 3],
+  ['OffsetCommit', 7],
+] as const)('a request of %s v%i', (name, version) => {
+  const request = (count: number): Layout => layOut(getApi(name)!, 'request', version, WITHOUT_INSTANCE[name](count))
+
+  it.each([1, 3, 500])('is the older version if it has %i elements and no GroupInstanceId', (count) => {
+    const right = request(count)
+    const row = right.row('body.GroupInstanceId')
+    const [first, ...others] = explainRequest(withoutBytes(right.bytes, right.start(row), right.end(row)))
+    expect(first).toMatchObject({ explanation: { code: 'other-version', version: version - 1 }, stated: right.bytes })
+    expect(others.filter(({ stated, explanation }) => !sameBytes(stated, right.bytes) && !explanation.doubt)).toEqual(
+      [],
+    )
+  })
+
+  it.each([1, 3, 500])('keeps the cause of a count of %i that is an int16', (count) => {
+    const right = request(count)
+    const start = right.start(right.children(right.row('body')).at(-1)!)
+    const [first] = explainRequest(withoutBytes(right.bytes, start, start + 2))
+    expect(first).toMatchObject({ explanation: { code: 'length-form' }, stated: right.bytes })
+  })
+})
+
+it('leaves the tag buffer of a header first, although the bytes also fit a flexible version', () => {
+  const [first, second] = explainRequest(resized(hexDecode('00000000000300040000000700026d31000000000000')!))
+  expect([first, second].map((one) => one!.explanation.code)).toEqual(['header-tags-surplus', 'other-version'])
 })

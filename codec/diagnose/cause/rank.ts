@@ -1,17 +1,18 @@
 /**
  * Puts the explanations of a frame in order.
  *
- *     cap scores -----------> sort ------> shorten ---------> add rewrites ---> ask the request,
- *     of mistakes that only   by score     drop what is far   to the other      if it is known
- *     mimic another one                    behind             versions
+ *     cap scores -----------> sort ------> shorten ---------> add rewrites ---> compare the values
+ *     of mistakes that only   by score     drop what is far   to the other      of a request, or of a
+ *     mimic another one                    behind             versions          response to a known one
  */
 import { isSameValue } from '../../edit/versions/carry-over.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { type Explanation, type ExplanationCode, WHOLE_FRAME_CODES } from '../diagnosis.ts'
-import { isOtherLayout, withRewrite } from '../rewrite/with-rewrites.ts'
+import { decodeAsExplained, isOtherLayout, withRewrite } from '../rewrite/with-rewrites.ts'
+import { implausibility } from '../score/plausibility.ts'
 import { MAX_SCORE_GAPS, RIVAL_MARGIN } from '../weights.ts'
 import { isFieldOfVersion } from './doubts.ts'
-import { findOutcome, type Outcome } from './outcome.ts'
+import { findOutcome, findStatedBody, type Outcome } from './outcome.ts'
 
 /** The largest number of explanations with the same code. */
 const MAX_PER_CODE = 4
@@ -30,7 +31,8 @@ export function rank(all: readonly Explanation[], context?: RankContext): Explan
   if (!context) return listed
   const { layout, request } = context
   const explanations = listed.map((one) => withRewrite(one, layout, request))
-  return request && explanations.length > 1 ? rankByRequest(explanations, layout, request) : explanations
+  if (explanations.length <= 1) return explanations
+  return request ? rankByRequest(explanations, layout, request) : rankRequestFixes(explanations, layout)
 }
 
 /** Of equal scores, the one with fewer mistakes comes first. */
@@ -95,10 +97,35 @@ function shorten(sorted: readonly Explanation[]): Explanation[] {
     .slice(0, MAX_EXPLANATIONS)
 }
 
-interface Judged {
+interface Judged<T = Outcome> {
   readonly explanation: Explanation
-  readonly outcome: Outcome
+  readonly outcome: T
 }
+
+const MIMICKED_BY_VERSIONS: ReadonlySet<ExplanationCode> = new Set([
+  'classic-body',
+  'flexible-body',
+  'classic-length',
+  'compact-length',
+  'uuid-form',
+])
+
+/**
+ * A version that fits a request exactly comes before a fix that reads other values. That does not hold if it only mimics
+ * a listed mistake, or if the leading explanation fits exactly too, as with another header version.
+ */
+function rankRequestFixes(sorted: readonly Explanation[], { bytes }: Layout): Explanation[] {
+  const best = sorted[0]!
+  const isMimicked = sorted.some(({ code, also }) => MIMICKED_BY_VERSIONS.has(code) && !also)
+  if (best.asIs || isMimicked || !sorted.some(isOtherBody)) return [...sorted]
+  const judged = sorted.map((explanation) => ({ explanation, outcome: { body: findStatedBody(explanation, bytes) } }))
+  const lossOf = (one: Explanation): number => implausibility(decodeAsExplained(bytes, one))
+  // Odd values speak against a version only if the leading fix does without them.
+  return preferExactVersion(judged, (one) => isOtherBody(one) && (!one.doubt || lossOf(one) <= lossOf(best)))
+}
+
+const isOtherBody = ({ code, side, also }: Explanation): boolean =>
+  code === 'other-version' && side === 'request' && !also
 
 /**
  * The request decides before the scores do. Of these rules, the earlier wins:
@@ -120,7 +147,7 @@ function rankByRequest(sorted: readonly Explanation[], { bytes }: Layout, reques
   const others = listUnjudged(sorted, judged, request)
   const staysFirst = others[0] === sorted[0] && !(sorted[0]!.code === 'other-api' && sorted.some(isOtherLayout))
   const [first, last] = staysFirst ? [others.slice(0, 1), others.slice(1)] : [[], others]
-  return [...first, ...preferExactVersion(kept), ...refuted, ...last]
+  return [...first, ...preferExactVersion(kept, isExactLayout), ...refuted, ...last]
 }
 
 /** A mismatch that both have cancels out. A rule counts once, however many elements break it; those only settle a tie. */
@@ -136,16 +163,17 @@ const byScoreThenRewrite = (a: Explanation, b: Explanation): number =>
 const asPossibleCause = (one: Explanation): Explanation => ({ ...one, doubt: one.doubt ?? 'weak' })
 
 /** An older version also fits if it skips a broken tagged field as unknown. It then has weak evidence, and no rewrite. */
-const fitsExactly = (one: Explanation): boolean => isOtherLayout(one) && !(one.noRewrite && one.doubt === 'weak')
+const isExactLayout = (one: Explanation): boolean => isOtherLayout(one) && !(one.noRewrite && one.doubt === 'weak')
 
 /** A fix with the same values, such as a missing tag buffer, says more than the version does, and keeps its place. */
-function preferExactVersion(judged: readonly Judged[]): Explanation[] {
+function preferExactVersion(
+  judged: readonly Judged<Pick<Outcome, 'body'>>[],
+  fitsExactly: (one: Explanation) => boolean,
+): Explanation[] {
   const versions = judged.filter(({ explanation }) => fitsExactly(explanation))
-  const hasValuesOfVersion = ({ outcome: { body } }: Judged): boolean =>
-    versions.some(({ outcome }) => isSameValue(outcome.body, body))
-  const isBeaten = (one: Judged): boolean =>
-    versions.length > 0 && one.explanation.fix !== undefined && !hasValuesOfVersion(one)
-  const beaten = judged.filter(isBeaten)
+  const hasOtherValues = ({ body }: Pick<Outcome, 'body'>): boolean =>
+    versions.length > 0 && !versions.some(({ outcome }) => isSameValue(outcome.body, body))
+  const beaten = judged.filter(({ explanation, outcome }) => explanation.fix && hasOtherValues(outcome))
   const [best, ...others] = judged.filter((one) => !beaten.includes(one)).map(({ explanation }) => explanation)
   if (!best) return []
   const hasOvertaken = best !== judged[0]!.explanation
