@@ -8,10 +8,8 @@ import {
   diagnose,
   explanationTitle,
   formatCauses,
-  formatRemark,
   adviseOnRootCause,
   joinAdvice,
-  isBroken,
   findDamagedLines,
   findFrames,
   namesTopicIds,
@@ -23,7 +21,6 @@ import {
   parseTypedHex,
   isInputProblem,
   isMeantAsMessage,
-  isMisread,
   loadExplainer,
   findProse,
   KEY_LOG_LINE,
@@ -36,7 +33,6 @@ import {
   type FrameSpec,
   type InputForm,
   type SchemaSources,
-  withLateRecords,
 } from '../../codec/index.ts'
 import { countLines, ItemLister } from './paste-items.ts'
 import {
@@ -184,28 +180,11 @@ export function namedSpec({ spec, layout: { subject } }: FrameWithRows): FrameSp
 export function diagnoseFrame(
   bytes: Uint8Array,
   spec: Partial<FrameSpec>,
-  { expectedCorrelationId, request, lateRecords = [] }: DiagnosisContext = {},
+  { expectedCorrelationId, request }: DiagnosisContext = {},
 ): WorkerDiagnosis {
   const requestLayout = request && decodeAs(request.bytes, request.spec)
-  const whole = withLateRecords(diagnose(bytes, { ...spec, expectedCorrelationId, requestLayout }), lateRecords)
-  const { layout: _, ...found } = whole
-  const diagnosis = { ...found, remarks: found.remarks.map((remark) => ({ ...remark, text: formatRemark(remark) })) }
-  return { ...diagnosis, finding: findMain(diagnosis), causes: listCauses(diagnosis), isMisread: isMisread(whole) }
-}
-
-const REMARK_TITLES: Partial<Record<WorkerDiagnosis['remarks'][number]['code'], string>> = {
-  secret: 'A secret is sent in clear text.',
-  'correlation-id': 'The correlation id does not match.',
-  'size-missing': 'The size is missing.',
-  'null-records': 'The records are null.',
-  refused: 'The broker refused this version.',
-  'refused-as-asked': 'The refusal has the wrong version.',
-  'nothing-whole': 'No batch is complete.',
-  'control-bytes': 'A string ends in control bytes.',
-  'tag-order': 'The tags are out of order.',
-  'many-elements': 'An array is too long for a broker.',
-  'many-tags': 'There are too many tagged fields.',
-  'late-records': 'A record is later than maxTimestamp.',
+  const { layout: _, ...diagnosis } = diagnose(bytes, { ...spec, expectedCorrelationId, requestLayout })
+  return { ...diagnosis, finding: describeCause(diagnosis), causes: listCauses(diagnosis) }
 }
 
 function listCauses({ rootCause, explanations: [best] }: WorkerDiagnosis): ExplainedCause[] | undefined {
@@ -220,21 +199,16 @@ function listCauses({ rootCause, explanations: [best] }: WorkerDiagnosis): Expla
   })
 }
 
-function findMain({ rootCause, explanations: [best], remarks, foreign }: WorkerDiagnosis): MainProblem | undefined {
-  if (rootCause) {
-    const advice = adviseOnRootCause(rootCause, best)
-    const { text, remedy } = best?.also?.length ? { text: joinAdvice(advice), remedy: undefined } : advice
-    const explained = best?.code === rootCause.code ? `${explanationTitle(best)}.` : undefined
-    return {
-      title: foreign ? 'This is not Kafka.' : explained,
-      text,
-      remedy,
-      path: rootCause.path,
-      offset: rootCause.offset,
-    }
+function describeCause({ rootCause, explanations: [best], foreign }: WorkerDiagnosis): MainProblem | undefined {
+  if (!rootCause) return undefined
+  const advice = adviseOnRootCause(rootCause, best)
+  const { text, remedy } = best?.also?.length ? { text: joinAdvice(advice), remedy: undefined } : advice
+  const explained = best?.code === rootCause.code ? `${explanationTitle(best)}.` : undefined
+  return {
+    title: foreign ? 'This is not Kafka.' : explained,
+    text,
+    remedy,
+    path: rootCause.path,
+    offset: rootCause.offset,
   }
-  const remark = remarks.find(({ severity }) => severity === 'warning' || isBroken(severity))
-  if (!remark) return undefined
-  const title = REMARK_TITLES[remark.code] ?? 'The frame is unusual.'
-  return { title, text: formatRemark(remark), path: remark.path, offset: remark.offset }
 }

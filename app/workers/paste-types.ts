@@ -10,7 +10,6 @@ import type {
   Range,
   FrameSpec,
   KafkaClient,
-  LateRecords,
   Splice,
   StrayLines,
 } from '../../codec/index.ts'
@@ -86,19 +85,13 @@ export interface DiagnosisContext {
   readonly expectedCorrelationId?: number | undefined
   /** The request of a response. */
   readonly request?: { readonly bytes: Uint8Array; readonly spec: FrameSpec } | undefined
-  /** Also of the compressed batches that the page has opened. */
-  readonly lateRecords?: readonly LateRecords[] | undefined
 }
 
 /** A diagnosis without its layout, which stays in the worker. */
-export type WorkerDiagnosis = Omit<Diagnosis, 'layout' | 'remarks'> & {
-  /** With their sentences, so that a page starts without the code for them. */
-  readonly remarks: readonly (Diagnosis['remarks'][number] & { readonly text: string })[]
+export type WorkerDiagnosis = Omit<Diagnosis, 'layout'> & {
   readonly finding?: MainProblem | undefined
   /** The mistakes of the best explanation in byte order, if that is the root cause. */
   readonly causes?: readonly ExplainedCause[] | undefined
-  /** Whether a broker that accepts the request reads other values than were meant. */
-  readonly isMisread?: boolean
 }
 
 export interface ExplainedCause extends MainProblem {
@@ -108,7 +101,7 @@ export interface ExplainedCause extends MainProblem {
   readonly change: Splice | undefined
 }
 
-/** The root cause or the first warning. The worker formats it, so that the first script does not need those texts. */
+/** The root cause. The worker formats it, so that the first script does not need those texts. */
 export interface MainProblem {
   /** A few words; undefined for a problem of the layout, whose title the page supplies. */
   readonly title: string | undefined

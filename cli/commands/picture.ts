@@ -141,7 +141,7 @@ async function picture(args: Arguments, io: Io): Promise<number> {
   const frame = await findFrame(read, number, io)
   if (!frame) return EXIT.broken
 
-  if (frame.severity === 'warning' || statusOf(frame) !== EXIT.decoded || !frame.found.sure) {
+  if (frame.assessment.severity === 'warning' || statusOf(frame) !== EXIT.decoded || !frame.found.sure) {
     const plain = painter('never', io)
     io.note([formatHeading(frame, plain), ...formatProblems(frame, plain, showSecrets)].join('\n'))
   }

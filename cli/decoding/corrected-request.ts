@@ -1,15 +1,18 @@
 /** The bytes of a request after the fixes that its broken rules name. */
-import { hexEncode, judgeLayout, type Layout, spliceEdit, type Violation } from '../../codec/index.ts'
+import { entriesOf, hexEncode, judgeLayout, type Layout, spliceEdit, type Violation } from '../../codec/index.ts'
 import type { DiagnosedFrame } from './decode-frames.ts'
 
 /** Nobody copies a longer frame from a terminal. */
 const MAX_BYTES = 4096
 
 /** A line with the corrected request. None if no rule has a fix, or if the input did not give all bytes. */
-export function correctedLines({ diagnosis: { layout }, found, verdict }: DiagnosedFrame): string[] {
-  const isExact = verdict.status !== 'malformed' && found.spec.hasStandIns !== true
+export function correctedLines({ diagnosis: { layout }, found, assessment }: DiagnosedFrame): string[] {
+  const isExact = assessment.status !== 'malformed' && found.spec.hasStandIns !== true
   if (!isExact || layout.bytes.length > MAX_BYTES) return []
-  const corrected = applyFixes(layout, verdict.violations)
+  const corrected = applyFixes(
+    layout,
+    entriesOf(assessment, 'rule').map(({ violation }) => violation),
+  )
   return corrected === layout ? [] : [`After the fix: ${hexEncode(corrected.bytes)}`]
 }
 

@@ -12,7 +12,7 @@ export function countFrame(frame: DiagnosedFrame, { form }: InputStatus, counts:
     add('guessed-record')
   if (frame.diagnosis.foreign || !isRecognised(frame)) return counts
   if (!frame.found.sure && frame.diagnosis.spec.apiKey !== undefined) add('guessed-api')
-  if (form !== 'capture' && frame.severity === 'incomplete') add('truncated-frame')
+  if (form !== 'capture' && frame.assessment.severity === 'incomplete') add('truncated-frame')
   for (const layout of frame.spaces) {
     // `layout.problems` has only the first of each kind.
     for (const { code } of layout.tape.lateProblems()) if (code === 'crc-mismatch') add('wrong-crc')

@@ -1,24 +1,18 @@
 /** Diagnoses the frames of an input one after another, and opens their compressed content. */
-import type { Diagnosis, FoundFrame, FoundInput, FrameSpec, Layout, Severity } from '../../codec/index.ts'
+import type { Assessment, Diagnosis, FoundFrame, FoundInput, FrameSpec, Layout, OutOfTurn } from '../../codec/index.ts'
 import {
-  checkResponse,
+  assessFrame,
   decodeAs,
   diagnoseFound,
   FactReader,
-  findLateRecords,
   FrameList,
   isBroken,
-  judgeDiagnosis,
   markerKeyIn,
   openAllCompressed,
   openValues,
   readAs,
   RecordReader,
-  withLateRecords,
   withRecords,
-  worstOf,
-  type LayoutVerdict,
-  type ResponseMismatch,
 } from '../../codec/index.ts'
 import { EXIT } from '../process/command.ts'
 import type { ProgressLine } from '../process/progress.ts'
@@ -27,8 +21,7 @@ import type { SchemaSupply } from '../schemas/schema-supply.ts'
 export interface InputFrame extends FoundFrame {
   /** The request of a response, if it is not among the frames. */
   readonly request?: Layout
-  /** How a response breaks the pairing rule, if its whole connection shows that. */
-  readonly outOfTurn?: Pick<ResponseMismatch, 'title' | 'rule' | 'path'>
+  readonly outOfTurn?: OutOfTurn
 }
 
 export interface DiagnosedFrame {
@@ -40,15 +33,12 @@ export interface DiagnosedFrame {
   readonly diagnosis: Diagnosis
   /** The frame itself, then the decompressed content of its batches, in order. */
   readonly spaces: readonly Layout[]
-  readonly verdict: LayoutVerdict
-  /** For a response whose request is known: the rules that it breaks. */
-  readonly mismatches: readonly ResponseMismatch[]
-  /** The worst severity of all problems. */
-  readonly severity: Severity | 'none'
+  readonly assessment: Assessment
 }
 
 /** The exit status for a frame. */
-export const statusOf = ({ severity }: DiagnosedFrame): number => (isBroken(severity) ? EXIT.broken : EXIT.decoded)
+export const statusOf = ({ assessment }: DiagnosedFrame): number =>
+  isBroken(assessment.severity) ? EXIT.broken : EXIT.decoded
 
 export interface DecodeFramesOptions {
   /** The maximum decompressed size of one batch in bytes. */
@@ -91,14 +81,6 @@ class RecentRequests {
   }
 }
 
-function withPairing(mismatches: ResponseMismatch[], { outOfTurn }: InputFrame): ResponseMismatch[] {
-  if (!outOfTurn || mismatches.some(({ kind }) => kind === 'pairing')) return mismatches
-  const { title, rule, path } = outOfTurn
-  // In a capture, the correlation id follows the size.
-  const field = { path, start: 4, end: 8, label: 'Out of turn' }
-  return [{ kind: 'pairing', code: 'response-pairing', title, rule, ...field }, ...mismatches]
-}
-
 /** `chosen` is what the options say about every frame. */
 export async function* decodeFrames(
   { count, frames }: Pick<FoundInput, 'count'> & { readonly frames: AsyncIterable<InputFrame> },
@@ -127,23 +109,18 @@ export async function* decodeFrames(
       records.schemas = await supply.fetchFor([frame], reader.topics)
       records.learnPrefixes(frame)
     }
-    const whole = withRecords(read)
-    const layout = openValues(whole, {
+    const layout = openValues(withRecords(read), {
       schemas: supply?.schemas,
       precedents: supply?.isGiven === true ? records.listPrecedents(frame) : undefined,
       topicNames: reader.topics.names,
       printed: found.printed,
     })
     const spaces = await openAllCompressed(layout, { limit, onLimit })
-    const diagnosis = withLateRecords(
-      { ...diagnosed, layout, ...(layout.tape !== whole.tape && { problems: layout.problems }) },
-      spaces.length > 1 ? findLateRecords(layout, spaces.slice(1)) : [],
-    )
-    const severity = worstOf([diagnosis, ...spaces.slice(1).flatMap(({ problems }) => problems)])
-    const verdict = judgeDiagnosis(diagnosis, spaces.slice(1), found.spec)
+    const diagnosis = { ...diagnosed, layout }
+    const { spec, outOfTurn } = found
+    const assessment = assessFrame(diagnosis, { decompressed: spaces.slice(1), spec, request, outOfTurn })
     if (diagnosis.spec.side === 'request') requests.add(index, found.bytes, diagnosis.spec)
-    const mismatches = withPairing(request ? checkResponse(layout, request, { races: 'remark' }) : [], found)
-    yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, verdict, mismatches, severity }
+    yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, assessment }
     // A closed pipe is noticed only if other events can be handled in between.
     await progress.yieldToEvents()
   }

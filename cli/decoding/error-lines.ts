@@ -13,10 +13,10 @@ import type { DiagnosedFrame } from './decode-frames.ts'
 const MAX_LINES = 10
 
 /** One sentence for each code. The last one also counts the codes for which there is no room. */
-export function formatReportedErrors({ diagnosis, verdict }: DiagnosedFrame, paint: Paint): string[] {
+export function formatReportedErrors({ diagnosis, assessment }: DiagnosedFrame, paint: Paint): string[] {
   const { layout, spec } = diagnosis
   // The values of a malformed frame can be misread.
-  if (spec.side !== 'response' || verdict.status === 'malformed') return []
+  if (spec.side !== 'response' || assessment.status === 'malformed') return []
   const lines = new Map<number, ReportedError[]>()
   let last: ReportedError[] = []
   for (const error of outlineFrame(layout).errors) {

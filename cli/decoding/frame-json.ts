@@ -3,31 +3,25 @@ import type { Foreign, Layout, Problem, Range, Explanation, Value } from '../../
 import {
   allPaths,
   EncodeError,
+  entriesOf,
   explanationTitle,
   findSecrets,
+  formatEntry,
   formatExplanation,
   formatForeign,
-  formatMismatch,
   formatProblem,
-  formatReaction,
-  formatRemark,
   DEPENDS_ON_READING,
-  formatRootCause,
-  formatViolation,
   getApi,
   hexEncode,
-  isMisread,
   maskBytes,
   maskHex,
   nodeValue,
   partOf,
   printedToJson,
+  reportProblems,
   toKafkaJson,
   UnreadableError,
   valueOf,
-  withoutViolations,
-  type Reaction,
-  severityOfMismatch,
 } from '../../codec/index.ts'
 import type { DiagnosedFrame } from './decode-frames.ts'
 import { fixHex, rewriteHex } from './fix-hex.ts'
@@ -71,13 +65,13 @@ function describeFrame(
   guard: (list: Iterable<Json>) => Iterable<Json>,
 ): Record<string, Json> {
   const { bytes, diagnosis, spaces, found } = frame
-  const { layout, rootCause, explanations } = diagnosis
+  const { layout, explanations } = diagnosis
   const secretsIn = (space: Layout): readonly Range[] => (showSecrets ? [] : findSecrets(space, spaces))
   if (diagnosis.foreign) return foreignJson(frame, diagnosis.foreign)
   const { apiKey, version, headerVersion, side, schema } = layout.subject
   const isFrame = layout.subject.kind === 'frame'
   const hasHeader = isFrame && layout.subject.hasHeader !== false
-  const best = explanations[0]
+  const [cause] = entriesOf(frame.assessment, 'cause')
   return {
     side: side ?? null,
     apiKey: apiKey ?? null,
@@ -91,15 +85,15 @@ function describeFrame(
     ...parts(layout, secretsIn(layout)),
     nodes: found.printed?.record[found.printed.part] === null ? [] : guard(nodesOf(spaces, secretsIn)),
     problems: guard(problemsOf(frame)),
-    rootCause: rootCause
+    rootCause: cause
       ? {
-          code: rootCause.code,
-          start: rootCause.offset,
-          end: rootCause.end,
-          path: rootCause.path,
-          expected: rootCause.expected,
-          actual: rootCause.actual,
-          message: `${formatRootCause(rootCause, best)}${found.isTextGuessed ? ` ${DEPENDS_ON_READING}` : ''}`,
+          code: cause.code,
+          start: cause.start,
+          end: cause.end,
+          path: cause.path,
+          expected: cause.cause.expected,
+          actual: cause.cause.actual,
+          message: `${formatEntry(cause)}${found.isTextGuessed ? ` ${DEPENDS_ON_READING}` : ''}`,
         }
       : null,
     readings: [
@@ -189,42 +183,14 @@ function* nodesOf(spaces: readonly Layout[], secretsIn: (space: Layout) => reado
   }
 }
 
-function* problemsOf({
-  spaces,
-  diagnosis,
-  mismatches,
-  verdict: { violations, malformed },
-}: DiagnosedFrame): Iterable<Json> {
-  for (const [i, space] of spaces.entries())
-    for (const problem of space.problems)
-      yield problem === malformed?.problem
-        ? problemJson(problem, i, malformed.reaction, isMisread(diagnosis))
-        : problemJson(problem, i)
-  for (const violation of violations) {
-    const { code, start, end, path, reaction } = violation
-    const message = formatViolation(violation)
-    const problem = { code, severity: 'warning', start, end, path, expected: null, actual: null, message }
-    yield { ...problem, ...(reaction && { reaction: { ...reaction } }) }
-  }
-  for (const mismatch of mismatches) {
-    const { code, start, end, path, request } = mismatch
-    const message = formatMismatch(mismatch)
-    const severity = severityOfMismatch(mismatch)
-    const problem = { code, severity, start, end, path, expected: null, actual: null, message }
-    yield { ...problem, ...(request && { request: { start: request.start, end: request.end, path: request.path } }) }
-  }
-  for (const remark of withoutViolations(diagnosis.remarks, [...violations, ...mismatches])) {
-    const { code, severity, offset, end, path } = remark
-    yield { code, severity, start: offset, end, path, expected: null, actual: null, message: formatRemark(remark) }
-  }
+function* problemsOf({ assessment }: DiagnosedFrame): Iterable<Json> {
+  for (const { reaction, request, ...problem } of reportProblems(assessment))
+    yield { ...problem, ...(reaction && { reaction: { ...reaction } }), ...(request && { request }) }
 }
 
-/** `space` is left out for the frame itself. */
-function problemJson(problem: Problem, space = 0, reaction?: Reaction, misreads = false): Json {
+function problemJson(problem: Problem): Json {
   const { code, severity, start, end, path, expected, actual } = problem
-  const message = formatProblem(problem) + (reaction ? ` ${formatReaction(reaction, misreads)}` : '')
-  const json = { ...(space > 0 && { space }), code, severity, start, end, path, expected, actual, message }
-  return { ...json, ...(reaction && { reaction: { ...reaction } }) }
+  return { code, severity, start, end, path, expected, actual, message: formatProblem(problem) }
 }
 
 function explanationJson(
@@ -241,7 +207,7 @@ function explanationJson(
     version,
     side,
     headerVersion,
-    problems: problems.map((problem) => problemJson(problem)),
+    problems: problems.map(problemJson),
     fix: fix ? { start: fix.start, end: fix.end, hex: fixHex(fix, bytes, secrets, showSecrets) } : null,
     ...(rewrite && {
       rewrite: {

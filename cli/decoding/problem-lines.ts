@@ -1,32 +1,25 @@
 /** The problems of a frame in sentences, shown below the tree and below the bytes. */
-import type { Explanation, Fix, OfferedRepair, Severity } from '../../codec/index.ts'
+import type { Entry, Explanation, Fix, OfferedRepair, Severity } from '../../codec/index.ts'
 import {
   describePrinted,
   describeRecognition,
+  entriesOf,
   explanationTitle,
   findSameRewrite,
   findSecrets,
+  formatEntry,
   formatExplanation,
   formatForeign,
-  formatMismatch,
-  formatProblem,
   formatQuantity,
   formatReaction,
-  formatRemark,
   DEPENDS_ON_READING,
   formatRewrite,
-  formatRootCause,
-  formatViolation,
   getApi,
   hexDigits,
   hexPairs,
   isBroken,
-  isMisread,
-  isNested,
   listRepairs,
   UNRECOGNISED_FORMAT,
-  withoutViolations,
-  severityOfMismatch,
   statesDoubt,
 } from '../../codec/index.ts'
 import type { Ink, Paint } from '../process/colours.ts'
@@ -60,20 +53,16 @@ export function formatHeading(frame: DiagnosedFrame, paint: Paint, showSecrets =
 
 /** Problems, their root cause, and what would fit. */
 export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets: boolean): string[] {
-  const { diagnosis, spaces, found, mismatches } = frame
-  const { violations, malformed } = frame.verdict
-  const { problems, remarks, rootCause, consequences = [], explanations, foreign, layout } = diagnosis
+  const { diagnosis, spaces, found, assessment } = frame
+  const { explanations, foreign, layout } = diagnosis
   const line = (severity: Severity, text: string): string => `${paint(INKS[severity], severity)}: ${text}`
+  const linesOf = (entries: readonly Entry[]): string[] => entries.map((one) => line(one.severity, formatEntry(one)))
   if (foreign) return [line('error', formatForeign(foreign))]
   const secrets = showSecrets ? [] : findSecrets(layout, spaces)
-  const inside = spaces.slice(1).flatMap((space) => space.problems)
   const others = otherFits({ found, diagnosis, spaces })
-  const sentences = [...problems, ...inside].map(formatProblem)
-  const stopsDecoding = problems.some(({ severity }) => isBroken(severity))
-  // Such as a wrong length, with which a whole batch only seems partial.
-  const isHidden = rootCause && !rootCause.problem && !stopsDecoding && isBroken(diagnosis.severity)
-  const isMistake = rootCause && (stopsDecoding || isHidden || isNested(rootCause))
-  const mistake = isMistake ? withoutEnd(formatRootCause(rootCause, explanations[0]), sentences) : ''
+  const problems = entriesOf(assessment, 'problem')
+  const cause = entriesOf(assessment, 'cause').find(({ isMistake }) => isMistake)
+  const mistake = cause ? withoutEnd(formatEntry(cause), problems.map(formatEntry)) : ''
   const label = found.sure && !found.isTextGuessed ? 'Cause' : 'Likely cause'
   const unlessPrinted = (text: string): string => (text === mistake ? '' : `: ${text}`)
   const offered = [
@@ -84,25 +73,21 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
     ...others.slice(0, MAX_ALTERNATIVES).map(({ what, why }) => [`${paint('bold', what)}: ${why}`]),
   ]
   const recognition = describeRecognition(found)
-  const lines = [...problems, ...inside].map(({ severity }, i) => line(severity, sentences[i]!))
-  const isRefuted = (i: number): boolean => isHidden === true && problems[i]?.code === 'partial-batch'
-  const independent = lines.filter((_, i) => !consequences.includes(i) && !isRefuted(i))
+  const independent = linesOf(problems.filter(({ isConsequence }) => !isConsequence))
   const folded = foldConsequences(
-    consequences.filter((i) => isBroken(problems[i]!.severity)).map((i) => sentences[i]!),
+    problems.filter(({ isConsequence, severity }) => isConsequence && isBroken(severity)).map(formatEntry),
     paint,
   )
   return [
     ...(recognition === undefined ? [] : [recognition]),
     ...(mistake === '' ? [] : [statesDoubt(mistake) ? mistake : `${paint('bold', label)}: ${mistake}`]),
     ...(mistake === '' ? [...independent, ...folded] : [...folded, ...independent]),
-    ...(isMistake && found.isTextGuessed ? [DEPENDS_ON_READING] : []),
-    ...(malformed ? [formatReaction(malformed.reaction, isMisread(diagnosis))] : []),
-    ...violations.map((violation) => line('warning', formatViolation(violation))),
+    ...(cause && found.isTextGuessed ? [DEPENDS_ON_READING] : []),
+    ...problems.flatMap(({ reaction }) => (reaction ? formatReaction(reaction, assessment.isMisread) : [])),
+    ...linesOf(entriesOf(assessment, 'rule')),
     ...(secrets.length === 0 ? correctedLines(frame) : []),
-    ...mismatches.map((mismatch) => line(severityOfMismatch(mismatch), formatMismatch(mismatch))),
-    ...withoutViolations(remarks, [...violations, ...mismatches]).map((remark) =>
-      line(remark.severity, formatRemark(remark)),
-    ),
+    ...linesOf(entriesOf(assessment, 'mismatch')),
+    ...linesOf(entriesOf(assessment, 'remark')),
     ...(offered.length === 0 ? [] : ['Fixes and alternatives:']),
     ...offered.flatMap((texts, i) => texts.map((text, j) => (j === 0 ? `  ${i + 1}. ${text}` : `     ${text}`))),
     ...moreText(others.slice(MAX_ALTERNATIVES)),

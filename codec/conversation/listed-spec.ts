@@ -1,10 +1,10 @@
 /** How the bytes of a frame in the list are read. */
-import { API, ERROR } from '../catalog/api-keys.ts'
 import type { Format, FrameSpec } from '../frame/frame-spec.ts'
-import { int32At, uint16At } from '../bytes/numbers.ts'
+import { responseSpec } from '../frame/response-spec.ts'
+import { int32At } from '../bytes/numbers.ts'
 import { specOfPrinted } from '../diagnose/find/printed-frames.ts'
 import type { FrameKind, FrameList } from './frame-list.ts'
-import { clientIdAt, clientIdInHeader, RESPONSE_HEAD } from './frame-start.ts'
+import { clientIdAt, clientIdInHeader } from './frame-start.ts'
 import type { Gap } from './kafka-stream.ts'
 
 /** How the bytes of a frame are read, and the topic of its records if the name of the file says it. */
@@ -55,12 +55,6 @@ export function specOf(list: FrameList, index: number, bytes?: Uint8Array): List
   if (apiKey < 0) return { format, side }
   const version = list.version(index)
   return side === 'response' && bytes ? responseSpec({ apiKey, version }, bytes) : { format, side, apiKey, version }
-}
-
-/** How to read the response to a request. A broker that lacks the request's version of ApiVersions responds at v0. */
-export function responseSpec({ apiKey, version }: Pick<FrameSpec, 'apiKey' | 'version'>, bytes: Uint8Array): FrameSpec {
-  const isOldForm = apiKey === API.ApiVersions && uint16At(bytes, RESPONSE_HEAD) === ERROR.UNSUPPORTED_VERSION
-  return { format: 'size+header+body', side: 'response', apiKey, version: isOldForm ? 0 : version }
 }
 
 function topicOfBatch(list: FrameList, index: number): string | undefined {

@@ -23,6 +23,7 @@ import { type Chosen, requestAt } from './possible-specs.ts'
 import { type Diagnosis, type Explanation, type Foreign, isNested, type Remark } from './diagnosis.ts'
 import { withDoubts } from './cause/doubts.ts'
 import { withSecrets } from './cause/fix-secrets.ts'
+import { isMisread } from './cause/misreading.ts'
 import { rank } from './cause/rank.ts'
 import { explainNestedValues } from './cause/nested-repairs.ts'
 import { type Hypothesis, Probe } from './hypotheses/probe.ts'
@@ -115,9 +116,9 @@ export function diagnose(
   const isExplained = rootCause !== undefined && rootCause.code === causes[0]?.code
   // A refusal that has its v0 body is only decoded in the wrong version.
   const isTrue = ({ code }: Remark): boolean => code !== 'refused-as-asked' || rootCause?.code !== 'error-35-v0'
-  const ofLayout = foreign ? [] : remarksOn(layout, expectedId, !isExplained, chosen.hasStandIns).filter(isTrue)
+  const ofLayout = foreign ? [] : remarksOn(layout, expectedId, !isExplained).filter(isTrue)
   const remarks = lacksSize && !foreign ? [SIZE_MISSING, ...ofLayout] : ofLayout
-  return {
+  const diagnosis: Diagnosis = {
     layout,
     spec: { ...spec, ...namedBy(plain, spec) },
     sure,
@@ -131,6 +132,7 @@ export function diagnose(
     steps: meter.steps + layout.steps,
     tried: meter.tried,
   }
+  return isMisread(diagnosis) ? { ...diagnosis, isMisread: true } : diagnosis
 }
 
 const isRequestOf = (request: Layout | undefined, { subject }: Layout): boolean =>

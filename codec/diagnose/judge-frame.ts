@@ -1,19 +1,17 @@
-/** The library's verdict on bytes: `judgeLayout` with the cause and fix of a diagnosis. */
+/** The library's verdict on bytes: their assessment as plain values and sentences. */
 import { nearestRow } from '../edit/edit.ts'
+import { decodeAs } from '../frame/decode.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
-import { hasHeader } from '../frame/frame-spec.ts'
 import { openAllCompressed } from '../frame/open-compressed.ts'
-import { formatProblem } from '../layout/format-problem.ts'
+import { responseSpec } from '../frame/response-spec.ts'
 import type { Layout } from '../layout/layout.ts'
-import { isBroken } from '../layout/problem.ts'
-import { isValueProblem } from '../nested/values/resolve.ts'
 import { formatReaction, type Reaction } from '../rules/reaction.ts'
-import { judgeLayout, type LayoutVerdict } from '../rules/verdict.ts'
-import { formatViolation } from '../rules/violations.ts'
+import type { LayoutVerdict } from '../rules/verdict.ts'
+import { assessFrame } from './assess-frame.ts'
+import { type Assessment, entriesOf, type Entry, rankEntries } from './assessment.ts'
 import { diagnose } from './diagnose.ts'
-import type { Diagnosis, Fix, RootCause } from './diagnosis.ts'
-import { formatRootCause } from './wording/format-diagnosis.ts'
-import { isMisread } from './cause/misreading.ts'
+import type { Fix, RootCause } from './diagnosis.ts'
+import { formatEntry, type ReportedProblem, reportProblems } from './wording/format-entry.ts'
 
 export interface Verdict extends Pick<LayoutVerdict, 'status' | 'violations'> {
   /** What brokers do with the request, if it is not valid and that is known. */
@@ -21,57 +19,70 @@ export interface Verdict extends Pick<LayoutVerdict, 'status' | 'violations'> {
   /** For a malformed frame: the mistake, and the bytes that correct it. */
   readonly cause?: RootCause
   readonly fix?: Fix
+  /** If the body is of another version: the frame with its values in the version that it should have. */
+  readonly rewrite?: { readonly version: number; readonly bytes: Uint8Array }
+  /** All that is wrong or unusual, as in the JSON of `wirescope decode`. */
+  readonly problems: readonly ReportedProblem[]
   /** The verdict in a few sentences. */
   readonly message: string
 }
 
-/** No rule is applied to bytes of another protocol, or to a body whose API is only a guess. */
-export function judgeDiagnosis(
-  { layout, spec, sure, foreign, severity, remarks, rootCause }: Diagnosis,
-  decompressed: readonly Layout[],
-  foundAs?: FrameSpec,
-): LayoutVerdict {
-  const verdict = withoutShiftedFields(judgeLayout(layout, decompressed, foundAs), rootCause)
-  const isMalformed =
-    verdict.status === 'malformed' || isBroken(severity) || remarks.some(({ code }) => code === 'size-missing')
-  if (!foreign && (sure || hasHeader(spec))) return isMalformed ? { ...verdict, status: 'malformed' } : verdict
-  return { status: isMalformed ? 'malformed' : 'valid', violations: [] }
-}
-
-/** A batch header that lacks a field, or has one of the wrong width, breaks rules with values that nobody wrote. */
-const withoutShiftedFields = (verdict: LayoutVerdict, cause: RootCause | undefined): LayoutVerdict =>
-  cause?.facts.of === 'batch'
-    ? { ...verdict, violations: verdict.violations.filter(({ path }) => !path.includes('batch[')) }
-    : verdict
-
 /** A problem inside a nested format leaves the frame around it well-formed, but its reader still fails. */
-function describeNestedProblem(spaces: readonly Layout[]): string | undefined {
-  for (const layout of spaces)
-    for (const problem of layout.problems) {
-      const row = problem.severity === 'warning' && !isValueProblem(problem) ? nearestRow(layout, problem.path) : -1
-      const carrier = row < 0 ? undefined : layout.lineage(row).findLast((at) => layout.shape(at).carries !== undefined)
-      if (carrier !== undefined)
-        return `The frame is well-formed, but the content of ${layout.path(carrier)} is not. ${formatProblem(problem)}`
-    }
-  return undefined
+function introduceNested(entry: Entry, spaces: readonly Layout[]): string {
+  const layout = entry.kind === 'problem' ? spaces[entry.space] : undefined
+  const row = layout ? nearestRow(layout, entry.path) : -1
+  const carrier = row < 0 ? undefined : layout!.lineage(row).findLast((at) => layout!.shape(at).carries !== undefined)
+  return carrier === undefined ? '' : `The frame is well-formed, but the content of ${layout!.path(carrier)} is not. `
 }
 
-/** Would a broker accept these bytes? `chosen` says what they are, as in `diagnose`. Never rejects because of the bytes. */
-export async function judgeFrame(bytes: Uint8Array, chosen: Partial<FrameSpec> = {}): Promise<Verdict> {
-  const diagnosis = diagnose(bytes, chosen)
+/** The mistake, what brokers do with it, and then each warning that neither follows from it nor repeats it. */
+function summarise(assessment: Assessment, spaces: readonly Layout[]): string {
+  const isMalformed = assessment.status === 'malformed'
+  const isWorthTelling = (entry: Entry): boolean => {
+    if (entry.kind === 'cause') return isMalformed
+    return entry.severity !== 'info' && !(isMalformed && entry.kind === 'problem' && entry.isConsequence)
+  }
+  const told = rankEntries(assessment).filter(isWorthTelling)
+  // Other bytes than Kafka's have one thing wrong with them.
+  const [first, ...others] = told[0]?.code === 'foreign' ? told.slice(0, 1) : told
+  if (!first) return 'Well-formed, and no known rule is broken.'
+  const lead = (isMalformed ? '' : introduceNested(first, spaces)) + formatEntry(first)
+  const reaction = entriesOf(assessment, 'problem').find((one) => one.reaction)?.reaction
+  const rest = others.map(formatEntry).filter((text) => !lead.includes(text))
+  return [lead, ...(reaction ? [formatReaction(reaction, assessment.isMisread)] : []), ...rest].join(' ')
+}
+
+/**
+ * Would a broker accept these bytes? `chosen` says what they are, as in `diagnose`. With `request`, a frame with its size,
+ * they are its response. Never rejects because of the bytes.
+ */
+export async function judgeFrame(
+  bytes: Uint8Array,
+  chosen: Partial<FrameSpec> = {},
+  request?: Uint8Array,
+): Promise<Verdict> {
+  const asked = request && decodeAs(request, { format: 'size+header+body', side: 'request' })
+  const { apiKey, version } = asked?.subject ?? {}
+  const diagnosis = diagnose(
+    bytes,
+    asked ? { ...responseSpec({ apiKey, version }, bytes), ...chosen, requestLayout: asked } : chosen,
+  )
   const spaces = await openAllCompressed(diagnosis.layout)
-  const { status, violations, malformed } = judgeDiagnosis(diagnosis, spaces.slice(1))
-  const reaction = malformed?.reaction ?? violations.find((one) => one.reaction)?.reaction
-  const cause = status === 'malformed' ? diagnosis.rootCause : undefined
-  const [best] = diagnosis.explanations
-  const fix = cause && best?.code === cause.code ? best.fix : undefined
-  const problem = malformed?.problem ?? spaces.flatMap(({ problems }) => problems).find((one) => isBroken(one.severity))
-  const sentences = [
-    cause ? formatRootCause(cause, best) : problem && formatProblem(problem),
-    malformed && formatReaction(malformed.reaction, isMisread(diagnosis)),
-    ...violations.map(formatViolation),
-    status === 'malformed' ? undefined : describeNestedProblem(spaces),
-  ]
-  const message = sentences.filter(Boolean).join(' ') || 'Well-formed, and no known rule is broken.'
-  return { status, violations, ...(reaction && { reaction }), ...(cause && { cause }), ...(fix && { fix }), message }
+  const assessment = assessFrame(diagnosis, { decompressed: spaces.slice(1), request: asked })
+  const { status } = assessment
+  const problems = reportProblems(assessment)
+  const reaction = problems.find((one) => one.reaction)?.reaction
+  const [mistake] = status === 'malformed' ? entriesOf(assessment, 'cause') : []
+  const fix = mistake?.repairs.find((one) => !one.rewrite)?.fix
+  const rewrite = mistake?.repairs.find((one) => one.rewrite)?.rewrite
+  return {
+    status,
+    violations: entriesOf(assessment, 'rule').map(({ violation }) => violation),
+    ...(reaction && { reaction }),
+    ...(mistake && { cause: mistake.cause }),
+    ...(fix && { fix }),
+    ...(rewrite && { rewrite: { version: rewrite.spec.version!, bytes: rewrite.bytes } }),
+    problems,
+    message: summarise(assessment, spaces),
+  }
 }

@@ -1,4 +1,4 @@
-/** The verdict on a frame: malformed, well-formed but rejected by brokers, or valid. Every screen and command shows this. */
+/** What a layout alone shows: that it is malformed, well-formed but rejected by brokers, or valid. */
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
@@ -37,7 +37,7 @@ export function judgeLayout(layout: Layout, decompressed: readonly Layout[] = []
   return { status, violations, ...(malformed && { malformed }) }
 }
 
-export const isInEmptyBatch = (layout: Layout, path: string): boolean =>
+const isInEmptyBatch = (layout: Layout, path: string): boolean =>
   layout.lineage(layout.row(path)).some((row) => new Field(layout, row).get('recordCount').number === 0)
 
 /** A request with the header version that its API and version call for. */

@@ -4,7 +4,8 @@ import type { Mistake } from '../../document/shown-bytes.ts'
 import { layoutOf, NO_FORMATS } from '../../document/source.ts'
 import { findPath } from '../../viewer/diagnosis/mistakes.ts'
 import type { MeantFrame } from '../../viewer/diagnosis/use-verdicts.ts'
-import type { FrameVerdict, JudgedState } from '../../viewer/diagnosis/verdict.ts'
+import type { JudgedState } from '../../viewer/diagnosis/assess-state.ts'
+import type { FrameVerdict } from '../../viewer/diagnosis/verdict.ts'
 
 /** Undefined unless the cause is certain, and its fix leaves no problem. */
 export function findMeant(

@@ -5,9 +5,10 @@ import { useDocument } from '../../document/shown-bytes.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
+import type { JudgedState } from './assess-state.ts'
 import { listOtherExplanations, listRemarks } from './remarks.ts'
 import { type JudgedFrame, nameReader, SEARCHING } from './use-verdicts.ts'
-import { type JudgedState, needsCard, WELL_FORMED } from './verdict.ts'
+import { needsCard, WELL_FORMED } from './verdict.ts'
 import './mistakes.css'
 
 const DiagnosisPanel = lazyPart(async () => (await import('./diagnosis-panel.tsx')).DiagnosisPanel, 'The diagnosis')

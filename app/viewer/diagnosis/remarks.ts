@@ -1,15 +1,19 @@
 /** What there is to say about a frame besides its verdict and its causes. */
 import {
+  type Entry,
   type Explanation,
   formatProblem,
+  formatRemark,
   listRepairs,
   type OfferedRepair,
+  rankEntries,
   sameBytes,
   UNRECOGNISED_FORMAT,
 } from '../../../codec/index.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
+import { assessState, type JudgedState } from './assess-state.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
-import { afterRepair, describeViolation, type JudgedState, judgeState, listProblems } from './verdict.ts'
+import { afterRepair, describeViolation } from './verdict.ts'
 
 export interface FrameRemark {
   readonly text: string
@@ -18,31 +22,27 @@ export interface FrameRemark {
   readonly offset: number | undefined
 }
 
-/** Broken rules, problems and remarks, each once, and without those that the verdict or a cause has told. */
-export function listRemarks(
-  { verdict, diagnosis, isGuess, mismatches = [] }: JudgedFrame,
-  state: JudgedState,
-): FrameRemark[] {
+/** The entries of the assessment that neither the verdict, a cause nor the bar of mismatches has told. */
+export function listRemarks(frame: JudgedFrame, state: JudgedState): FrameRemark[] {
   if (state.spec.format === UNRECOGNISED_FORMAT) return []
-  const { title, note, fault, mistakes = [] } = verdict
+  const { title, note, fault, mistakes = [] } = frame.verdict
   const told = [title, note, fault?.cause, ...mistakes.map(({ text }) => text)].join(' ')
-  const { violations } = judgeState(state, isGuess)
-  const isVerdict = (rule: string, path: string): boolean => rule === title && (!fault || path === fault.path)
-  const remarks: FrameRemark[] = [
-    ...violations
-      .filter(({ rule, path }) => !isVerdict(rule, path))
-      .map((one) => ({ text: describeViolation(one), path: one.path, offset: one.start })),
-    ...[
-      ...listProblems(state).map((one) => ({
-        text: withRowLabels(formatProblem(one)),
-        path: one.path,
-        offset: state.layout.problems.includes(one) ? one.start : undefined,
-      })),
-      ...(diagnosis?.remarks ?? [])
-        .filter(({ code }) => ![...violations, ...mismatches].some((one) => one.code === code))
-        .map(({ text, path, offset }) => ({ text: withRowLabels(text), path, offset })),
-    ].filter(({ text }) => !told.includes(text)),
-  ]
+  const describeUntold = (entry: Entry): string | undefined => {
+    if (entry.kind === 'cause') return undefined
+    if (entry.kind === 'mismatch')
+      return frame.mismatches ? undefined : `${entry.mismatch.title} ${entry.mismatch.rule}`
+    if (entry.kind === 'rule') {
+      const isVerdict = entry.violation.rule === title && (!fault || entry.path === fault.path)
+      return isVerdict ? undefined : describeViolation(entry.violation)
+    }
+    const text = withRowLabels(entry.kind === 'problem' ? formatProblem(entry.problem) : formatRemark(entry.remark))
+    return told.includes(text) ? undefined : text
+  }
+  const remarks = rankEntries(assessState(state, frame)).flatMap((entry): FrameRemark | [] => {
+    const text = describeUntold(entry)
+    const isDecompressed = entry.kind === 'problem' && entry.space > 0
+    return text === undefined ? [] : { text, path: entry.path, offset: isDecompressed ? undefined : entry.start }
+  })
   return [...new Map(remarks.map((one) => [`${one.path} ${one.text}`, one])).values()]
 }
 

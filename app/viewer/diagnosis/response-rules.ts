@@ -1,5 +1,5 @@
 /** The rules for a response. They load on demand, because the editor needs them only once a response is edited. */
-import { type ResponseMismatch, severityOfMismatch } from '../../../codec/index.ts'
+import { type Assessment, entriesOf } from '../../../codec/index.ts'
 import type { RuleMark } from '../../document/shown-bytes.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
 import type { FrameVerdict } from './verdict.ts'
@@ -17,13 +17,11 @@ const MISMATCHED: FrameVerdict = {
 const INCONSISTENT: FrameVerdict = { ...MISMATCHED, title: 'Well-formed, but the response contradicts itself.' }
 
 /** The frame with the marks of the broken rules. A response also gets their verdict. */
-export function withMismatches(
-  frame: JudgedFrame,
-  isResponse: boolean,
-  mismatches: readonly ResponseMismatch[],
-): JudgedFrame {
+export function withMismatches(frame: JudgedFrame, isResponse: boolean, assessment: Assessment): JudgedFrame {
+  const entries = entriesOf(assessment, 'mismatch')
+  const mismatches = entries.map(({ mismatch }) => mismatch)
   // A remark leaves the verdict as it is, and marks no row as wrong.
-  const firstWarning = mismatches.find((one) => severityOfMismatch(one) !== 'info')
+  const firstWarning = entries.find(({ severity }) => severity !== 'info')?.mismatch
   // The same mistake in many partitions is told once, and marked in each.
   const told = mismatches.filter((one) => one === mismatches.find(({ title }) => title === one.title))
   if (!firstWarning) return isResponse ? { ...frame, mismatches: told } : frame
@@ -37,7 +35,3 @@ export function withMismatches(
   const verdict = isOwnFault ? INCONSISTENT : MISMATCHED
   return { ...frame, mismatches: told, firstWarning, verdict, shown: { ...frame.shown, fault: undefined, ruleMarks } }
 }
-
-/** A malformed frame, or one with a fix for another mistake, says that first. */
-export const ranksHigher = ({ level, fix, explanation }: FrameVerdict): boolean =>
-  level === 'error' || (fix !== undefined && explanation?.code !== 'correlation-id')

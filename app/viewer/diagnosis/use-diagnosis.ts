@@ -1,14 +1,13 @@
-/** The worker's diagnosis of a pane's frame, with what its request and its open batches add. */
+/** The worker's diagnosis of a pane's frame, with what its request adds. */
 import { useEffect, useMemo, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import { findLateRecords, type FrameSpec, isBroken, type LateRecords, type Layout } from '../../../codec/index.ts'
-import { listLayouts } from '../../document/schema-store.ts'
+import { type FrameSpec, isBroken } from '../../../codec/index.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import type { DiagnosisContext, WorkerDiagnosis } from '../../workers/paste-types.ts'
 import { diagnoseInWorker } from '../../workers/run-job.ts'
 import { Stopped } from '../../workers/worker-client.ts'
 import type { PaneFrame } from './use-verdicts.ts'
-import type { JudgedState } from './verdict.ts'
+import type { JudgedState } from './assess-state.ts'
 
 export interface DiagnosisState {
   /** Null until the worker has responded. */
@@ -55,17 +54,6 @@ export function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, context:
   return isCurrent ? known : NO_DIAGNOSIS
 }
 
-const lateByLayout = new WeakMap<Layout, { readonly opened: unknown; readonly found: readonly LateRecords[] }>()
-
-/** Searched once for each state. Undefined if there are none. */
-export function listLateRecords(state: JudgedState): readonly LateRecords[] | undefined {
-  const { layout, opened } = state
-  const known = lateByLayout.get(layout)
-  const found = known?.opened === opened ? known.found : findLateRecords(layout, listLayouts(state).slice(1))
-  lateByLayout.set(layout, { opened, found })
-  return found.length > 0 ? found : undefined
-}
-
 /** It follows the edits of the request. `state` is null while the frame needs no diagnosis. */
 export function useDiagnosisContext(frame: PaneFrame, state: JudgedState | null): DiagnosisContext {
   const { shown, partner, getCheck } = frame
@@ -82,6 +70,5 @@ export function useDiagnosisContext(frame: PaneFrame, state: JudgedState | null)
     other,
     useShallow(({ bytes, spec }) => (isMalformedResponse && hasOwnRequest() ? { bytes, spec } : undefined)),
   )
-  const lateRecords = state ? listLateRecords(state) : undefined
-  return useMemo(() => ({ expectedCorrelationId, request, lateRecords }), [expectedCorrelationId, request, lateRecords])
+  return useMemo(() => ({ expectedCorrelationId, request }), [expectedCorrelationId, request])
 }

@@ -2,8 +2,9 @@
 import { useEffect, useMemo, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
-import type { checkResponse, Layout, ResponseMismatch } from '../../../codec/index.ts'
+import { type checkResponse, type Layout, rankEntries, type ResponseMismatch } from '../../../codec/index.ts'
 import { loadCode } from '../../ui/load-code.ts'
+import { assessState } from './assess-state.ts'
 import { MismatchBar, MismatchButton } from './mismatch-slots.ts'
 import type * as Rules from './response-rules.ts'
 import { selectOnArrival } from './select-on-arrival.ts'
@@ -51,7 +52,7 @@ function watchMismatches(frame: PaneFrame | undefined, check: typeof checkRespon
 /** Returns the frames with the verdict and the marks of the rules that the response breaks. */
 export function useMismatches(frames: readonly JudgedFrame[]): readonly JudgedFrame[] {
   const response = frames.find(({ shown }) => shown.document.store.getState().spec.side === 'response')
-  const { checkResponse: check, ranksHigher, withMismatches } = useStore(rulesStore)
+  const { checkResponse: check, withMismatches } = useStore(rulesStore)
   const { subscribe, read } = useMemo(() => watchMismatches(response, check), [response, check])
   const found = useSyncExternalStore(subscribe, read, () => NONE)
   const isLoading = found === undefined
@@ -59,8 +60,17 @@ export function useMismatches(frames: readonly JudgedFrame[]): readonly JudgedFr
     if (isLoading) void loadRules()
   }, [isLoading])
 
-  const mismatches = found && response && !ranksHigher?.(response.verdict) ? found : NONE
-  const [document, partner, path] = [response?.shown.document, response?.partner, mismatches[0]?.path]
+  const assessment = useMemo(
+    () =>
+      response && found?.length
+        ? assessState(response.shown.document.store.getState(), { ...response, brokenRules: found })
+        : undefined,
+    [response, found],
+  )
+  // A malformed frame, or one with a fix for another mistake, says that first, and has these among its remarks.
+  const lead = assessment && rankEntries(assessment)[0]
+  const path = lead?.kind === 'mismatch' ? lead.path : undefined
+  const [document, partner] = [response?.shown.document, response?.partner]
   // A pair opens on its first mismatch. An edit never moves the selection.
   useEffect(() => {
     if (document && partner && path !== undefined) selectOnArrival(document, partner, path)
@@ -68,7 +78,8 @@ export function useMismatches(frames: readonly JudgedFrame[]): readonly JudgedFr
 
   return useMemo(() => {
     if (isLoading) return frames.map((frame) => ({ ...frame, isPending: true }))
-    if (!withMismatches || mismatches.length === 0) return frames
-    return frames.map((one) => withMismatches(one, one === response, mismatches))
-  }, [frames, response, mismatches, isLoading, withMismatches])
+    if (!withMismatches || !assessment) return frames
+    const all = frames.map((one) => (one === response ? { ...one, brokenRules: found } : one))
+    return path === undefined ? all : all.map((one, i) => withMismatches(one, frames[i] === response, assessment))
+  }, [frames, response, found, assessment, path, isLoading, withMismatches])
 }

@@ -5,21 +5,18 @@ import type { ByteDocument } from '../../document/byte-document.ts'
 import { type Mistake, type ShownBytes, useDocument } from '../../document/shown-bytes.ts'
 import type { DocumentSource } from '../../document/source.ts'
 import { repairedBytes, typedBytes } from '../grid/byte-writer.ts'
-import { formatQuantity, isNested, type ResponseMismatch, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
-import { listMistakes } from './mistakes.ts'
-import { type DiagnosisState, listLateRecords, useDiagnosis, useDiagnosisContext } from './use-diagnosis.ts'
-import { useMismatches } from './use-mismatches.ts'
 import {
-  describeGuess,
-  findValueWarning,
-  judge,
-  type JudgedState,
-  judgeState,
-  listProblems,
-  type NextStep,
-  type FrameVerdict,
-  WELL_FORMED,
-} from './verdict.ts'
+  formatQuantity,
+  isNested,
+  rankEntries,
+  type ResponseMismatch,
+  UNRECOGNISED_FORMAT,
+} from '../../../codec/index.ts'
+import { assessState, type JudgedState } from './assess-state.ts'
+import { listMistakes } from './mistakes.ts'
+import { type DiagnosisState, useDiagnosis, useDiagnosisContext } from './use-diagnosis.ts'
+import { useMismatches } from './use-mismatches.ts'
+import { describeGuess, findValueWarning, judge, type NextStep, type FrameVerdict, WELL_FORMED } from './verdict.ts'
 
 export type ResponseCheck = 'request' | 'itself' | 'none'
 
@@ -78,7 +75,9 @@ export interface JudgedFrame extends PaneFrame, DiagnosisState {
   readonly verdict: FrameVerdict
   /** What the frame reports. It follows the verdict, but outside its live region, since each keystroke can change it. */
   readonly report?: ReactNode
-  /** The rules that a response breaks, if there are any. */
+  /** All rules that a response breaks. */
+  readonly brokenRules?: readonly ResponseMismatch[] | undefined
+  /** Each of them once, if they come before all else that is wrong with it. */
   readonly mismatches?: readonly ResponseMismatch[]
   /** The first of them that is more than a remark. */
   readonly firstWarning?: ResponseMismatch | undefined
@@ -106,7 +105,10 @@ function useRuleVerdict(isUsed: boolean): (state: JudgedState) => FrameVerdict {
   const last = useRef(WELL_FORMED)
   const describe = ({ title, note, fault }: FrameVerdict): string => [title, note, fault?.path, fault?.fix].join('\n')
   return (state) => {
-    const next = isUsed && judgeState(state).violations.length > 0 ? judge(state, { diagnosis: null }) : WELL_FORMED
+    const next =
+      isUsed && assessState(state).entries.some(({ kind }) => kind === 'rule')
+        ? judge(state, { diagnosis: null })
+        : WELL_FORMED
     if (describe(next) !== describe(last.current)) last.current = next
     return last.current
   }
@@ -208,6 +210,10 @@ function judgeForeign(sentence: string): FrameVerdict {
   return { level: 'error', title: 'This is not Kafka.', fault: { path: '', cause: sentence }, mistakes: [mistake] }
 }
 
+/** Whether more is wrong than a broken rule, which needs no diagnosis. */
+const isOdd = (state: JudgedState): boolean =>
+  rankEntries(assessState(state)).some(({ kind }) => kind !== 'rule') || findValueWarning(state) !== undefined
+
 function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
   const { shown, diagnoses, isGuess, openVersions, foreign, caveat, isStale, findMeant, startsNoFrame, lacksEnd } =
     frame
@@ -218,9 +224,7 @@ function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
     useShallow(({ bytes, spec, layout, opened, newElement }) => {
       const now = { bytes, spec, layout, opened, newElement }
       const isJudged = diagnoses === 'always' || isGuess === true
-      const isOdd = (): boolean =>
-        listProblems(now).length > 0 || Boolean(findValueWarning(now) ?? listLateRecords(now))
-      return isUsed && (isJudged || isOdd()) ? now : null
+      return isUsed && (isJudged || isOdd(now)) ? now : null
     }),
   )
   const ofRules = useDocument(document, useRuleVerdict(isUsed))

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { decodeFrame, hexDecode } from '../../../codec/index.ts'
-import { describeBriefly, describeGuess } from './verdict.ts'
+import { describeBriefly } from './titles.ts'
+import { describeGuess } from './verdict.ts'
 
 test.each([
   ['00000050', 'Topics declares too many elements.'],

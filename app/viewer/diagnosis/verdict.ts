@@ -2,42 +2,44 @@
 import { withRowLabels } from '../../text/row-labels.ts'
 import {
   bareSpec,
-  bySeverity,
   decodeFrame,
+  entriesOf,
   formatProblem,
   formatReaction,
+  formatRemark,
   formatViolationFix,
   formatViolationReaction,
   getApi,
-  hasHeader,
   hasSecrets,
   isBroken,
   isValueProblem,
   judgeLayout,
   labelValue,
-  listRepairs,
+  rankEntries,
   sameBytes,
   smallestFrame,
   specLabel,
   spliced,
   structureName,
   VERSION_CODES,
+  type CauseEntry,
   type Edit,
+  type Entry,
   type Explanation,
   type FrameSpec,
   type Layout,
-  type LayoutVerdict,
   type OfferedRepair,
   type Problem,
-  type ProblemCode,
   type Range,
+  type Remark,
   type Splice,
   type Violation,
 } from '../../../codec/index.ts'
-import type { DocumentState } from '../../document/byte-document.ts'
 import { listLayouts } from '../../document/schema-store.ts'
 import type { Fault, Mistake } from '../../document/shown-bytes.ts'
 import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
+import { assessState, type JudgedState } from './assess-state.ts'
+import { describeBriefly, describeRemarkBriefly, describeValueWarning } from './titles.ts'
 import { blameTruncation, blameTyping, findPath, isTruncated, listMistakes, type Typed } from './mistakes.ts'
 
 /** The bytes and spec that result from following an explanation or its fix. */
@@ -71,8 +73,6 @@ export interface FrameVerdict {
   readonly fix?: NextStep | readonly Edit[] | undefined
 }
 
-export type JudgedState = Pick<DocumentState, 'bytes' | 'spec' | 'layout' | 'opened' | 'newElement'>
-
 export interface Evidence {
   /** Null until the worker has responded. */
   readonly diagnosis: WorkerDiagnosis | null
@@ -88,15 +88,6 @@ export interface Evidence {
 
 export const WELL_FORMED: FrameVerdict = { level: 'ok', title: 'Well-formed' }
 
-/**
- * The problems of the frame and of its decompressed batches, the most severe first. Keys and values have notes of their
- * own.
- */
-export const listProblems = (state: JudgedState): Problem[] =>
-  listLayouts(state)
-    .flatMap(({ problems }) => problems.filter((problem) => !isValueProblem(problem)))
-    .sort(bySeverity)
-
 /** The first warning about a record key or value that is shown on its own, outside a frame. */
 export const findValueWarning = ({ layout }: JudgedState): Problem | undefined =>
   layout.subject.kind === 'value'
@@ -109,24 +100,6 @@ export const afterRepair = (bytes: Uint8Array, { fix, spec }: OfferedRepair): Ne
   splices: fix.changes,
 })
 
-const judged = new WeakMap<Layout, { readonly opened: unknown; readonly verdict: LayoutVerdict }>()
-
-/** The rules wait until the user has left an element that was just added. */
-const withoutNewElement = (verdict: LayoutVerdict, { newElement }: JudgedState): LayoutVerdict =>
-  newElement === undefined
-    ? verdict
-    : { ...verdict, violations: verdict.violations.filter(({ path }) => !path.startsWith(newElement)) }
-
-/** The codec's verdict, made once for each state. No rule is applied to a body whose API is only a guess. */
-export function judgeState(state: JudgedState, isGuess = false): LayoutVerdict {
-  const { layout, opened, spec } = state
-  const known = judged.get(layout)
-  const verdict = known?.opened === opened ? known.verdict : judgeLayout(layout, listLayouts(state).slice(1), spec)
-  judged.set(layout, { opened, verdict })
-  if (!isGuess || hasHeader(spec)) return withoutNewElement(verdict, state)
-  return { status: verdict.status === 'malformed' ? 'malformed' : 'valid', violations: [] }
-}
-
 /** Whether the verdict warns or offers a fix, for which a phone's bar has no room. */
 export const needsCard = ({ level, fix }: FrameVerdict): boolean => level !== 'ok' || fix !== undefined
 
@@ -135,17 +108,23 @@ export const describeViolation = (violation: Violation): string =>
   [violation.rule, formatViolationReaction(violation)].filter(Boolean).join(' ')
 
 export function judge(state: JudgedState, evidence: Evidence): FrameVerdict {
-  const { status, violations, malformed } = judgeState(state, evidence.isGuess)
-  const ofBytes = judgeBytes(state, evidence)
-  // A mistake that only the diagnosis finds, such as a missing size, comes before the rules.
-  if (status !== 'malformed' && violations.length > 0 && !ofBytes.fix) {
+  const assessment = assessState(state, evidence)
+  const ranked = rankEntries(assessment)
+  const ofBytes = judgeBytes(
+    state,
+    ranked.filter(({ kind }) => kind !== 'rule'),
+    evidence,
+  )
+  if (ranked[0]?.kind === 'rule' && assessment.status !== 'malformed') {
+    const violations = entriesOf(assessment, 'rule').map(({ violation }) => violation)
     const ofRule = judgeViolations(state, violations)
     return ofRule.isCalm && ofBytes.level !== 'ok' ? ofBytes : ofRule
   }
-  if (!malformed) return ofBytes
-  const verdict = ofBytes.fault ? ofBytes : judgeProblem(state, malformed.problem)
+  const deciding = entriesOf(assessment, 'problem').find((one) => one.reaction)
+  if (!deciding) return ofBytes
+  const verdict = ofBytes.fault ? ofBytes : judgeProblem(state, deciding.problem)
   const { fault, note } = verdict
-  const reaction = formatReaction(malformed.reaction, evidence.diagnosis?.isMisread)
+  const reaction = formatReaction(deciding.reaction!, assessment.isMisread)
   if (verdict.level === 'error') return { ...verdict, note: [reaction, note].filter(Boolean).join(' ') }
   return {
     ...verdict,
@@ -199,9 +178,14 @@ function findSmallestInstance({ subject: { apiKey = -1, version = 0 } }: Layout)
   return smallestInstances.get(key)
 }
 
-/** Judges only whether the bytes are well-formed, ignoring the broker rules. */
-function judgeBytes(state: JudgedState, { diagnosis, repaired, typed, isGuess, openVersions }: Evidence): FrameVerdict {
-  const problems = listProblems(state).filter(({ severity }) => severity !== 'info')
+/** Tells the first of the ranked entries, unless the page knows better: the user has just typed the mistake. */
+function judgeBytes(
+  state: JudgedState,
+  ranked: readonly Entry[],
+  { diagnosis, repaired, typed, isGuess, openVersions }: Evidence,
+): FrameVerdict {
+  const entries = ranked.filter(({ kind, severity }) => kind === 'cause' || severity !== 'info')
+  const problems = entriesOf({ entries }, 'problem').map(({ problem }) => problem)
   const [worst] = problems
   const ofTyping = typed && worst && isBroken(worst.severity) && blameTyping(state.layout, typed, repaired, worst)
   if (ofTyping) {
@@ -210,7 +194,13 @@ function judgeBytes(state: JudgedState, { diagnosis, repaired, typed, isGuess, o
   }
   if (worst?.code === 'crc-mismatch' && problems.every(({ code }) => code === worst.code))
     return { ...judgeChecksums(problems), explanation: diagnosis?.explanations.find(({ code }) => code === 'crc') }
-  const verdict = (diagnosis && judgeDiagnosis(state, diagnosis, worst)) ?? (worst && judgeProblem(state, worst))
+  const [lead] = entries
+  const verdict =
+    lead?.kind === 'cause'
+      ? judgeCause(state, lead, diagnosis!, worst)
+      : lead?.kind === 'remark'
+        ? judgeRemark(state, lead.remark)
+        : worst && judgeProblem(state, worst)
   if (verdict?.fault && worst && repaired) {
     const fix = 'Fix lengths and checksums. The other bytes stay as you typed them.'
     // The mistakes of the diagnosis belong to another fix.
@@ -221,7 +211,7 @@ function judgeBytes(state: JudgedState, { diagnosis, repaired, typed, isGuess, o
     return { ...verdict, mistakes: [blameTruncation(state.layout)] }
   if (verdict) return verdict
   const ofValue = findValueWarning(state)
-  if (ofValue) return { level: 'warning', title: TITLES[ofValue.code] ?? 'The value does not fit its schema.' }
+  if (ofValue) return { level: 'warning', title: describeValueWarning(ofValue) }
   return isGuess
     ? { ...WELL_FORMED, title: 'Well-formed.', note: describeGuess(state.spec, openVersions) }
     : WELL_FORMED
@@ -244,17 +234,21 @@ function judgeChecksums(problems: readonly Problem[]): FrameVerdict {
   }
 }
 
-function judgeDiagnosis(
+const judgeRemark = ({ layout }: JudgedState, remark: Remark): FrameVerdict => ({
+  level: 'warning',
+  title: describeRemarkBriefly(remark),
+  fault: { path: findPath(layout, remark.path, remark.offset), cause: withRowLabels(formatRemark(remark)) },
+})
+
+function judgeCause(
   state: JudgedState,
+  { cause, explanation: best, repairs: [repair], severity }: CauseEntry,
   diagnosis: WorkerDiagnosis,
   worst: Problem | undefined,
-): FrameVerdict | undefined {
-  const { finding, causes, rootCause, explanations, severity } = diagnosis
-  const problem = rootCause?.problem ?? worst
-  // The worker does not look into decompressed batches, and a remark must not hide what is wrong there.
-  if (!finding || (worst && !rootCause)) return undefined
-  const [best] = explanations
-  const [repair] = best && best.code === rootCause?.code ? listRepairs(best) : []
+): FrameVerdict {
+  const { causes } = diagnosis
+  const finding = diagnosis.finding!
+  const problem = cause.problem ?? worst
   const hasOtherId = worst && diagnosis.remarks.some(({ code }) => code === 'correlation-id')
   const { layout, bytes } = state
   // No single change of a rewrite is the mistake.
@@ -297,72 +291,6 @@ function judgeProblem(state: JudgedState, problem: Problem): FrameVerdict {
     title: describeBriefly(layout, problem),
     fault: { path, cause: withRowLabels(formatProblem(problem)) },
   }
-}
-
-/** The verdict's title for each problem code. `$` is replaced by the field's name. */
-const TITLES: Partial<Record<ProblemCode, string>> = {
-  truncated: '$ is truncated.',
-  'negative-length': '$ has a negative length.',
-  'length-exceeds': '$ is longer than the bytes left.',
-  'count-exceeds': '$ declares too many elements.',
-  'null-not-allowed': '$ must not be null.',
-  'bad-null-marker': '$ has an unusual null marker.',
-  'varint-too-long': 'A varint is too long.',
-  'trailing-bytes': 'Bytes are left over.',
-  'size-mismatch': 'The size does not match.',
-  'inner-length-mismatch': '$ has a wrong length.',
-  'size-twice': 'The size is written twice.',
-  'size-width': 'The size is not an int32.',
-  'unknown-api': 'The API key is unknown.',
-  'unknown-record-type': 'The record type is unknown.',
-  'unknown-version': 'The version is unknown.',
-  'newer-version': 'The version is newer than Wirescope knows.',
-  'wrong-api': 'The header names another API.',
-  'wrong-version': 'The header names another version.',
-  'not-this-side': 'Request and response are mixed up.',
-  'duplicate-tag': 'A tag occurs twice.',
-  'tags-out-of-order': 'The tags are out of order.',
-  'large-tag': 'A tag is too large.',
-  'explicit-default': '$ is sent with its default value.',
-  'long-varint': 'A varint is longer than needed.',
-  'odd-boolean': '$ is neither 0 nor 1.',
-  'bad-utf8': '$ is not valid UTF-8.',
-  'crc-mismatch': 'The CRC does not match.',
-  'record-count': 'The record count is wrong.',
-  'record-length': '$ is wrong.',
-  'partial-batch': 'A batch is truncated.',
-  'unknown-magic': 'The record format is unknown.',
-  'too-many-rows': 'There are too many rows to show.',
-  'zero-padding': 'Zeros follow the last batch.',
-  'stream-truncated': 'The compressed data is truncated.',
-  'stream-corrupt': 'The compressed data is corrupt.',
-  'stream-checksum': 'The compressed data fails its checksum.',
-  'stream-over-limit': 'The decompressed data is too large.',
-  'stream-nonstandard': 'The compression is non-standard.',
-  'left-out': 'The input omits some bytes.',
-  'prefix-missing': 'The registry prefix is missing.',
-  'prefix-not-skipped': 'The value has two prefixes.',
-  'id-width': 'The schema id has an unexpected size.',
-  'replacement-characters': 'A conversion to text destroyed bytes.',
-  'trailing-newline': 'A newline follows the data.',
-  'trailing-zeros': 'Zeros follow the data.',
-  'message-index-missing': 'The message index is missing.',
-  'message-index-form': 'The message index is malformed.',
-  'message-index-not-skipped': 'A message index precedes the data.',
-  'wrong-message-index': 'The message index does not fit.',
-  'json-encoding': 'The value is JSON, not binary.',
-  'avro-container': 'The value is a container file.',
-  'not-recognised': 'Not recognised.',
-  'needs-api': 'Choose the API of this response.',
-}
-
-export function describeBriefly(layout: Layout, { code, path, severity, stream }: Problem): string {
-  if (stream) return `The records are not in Kafka's ${stream.codec} format.`
-  // A length is named by the field that it belongs to.
-  const field = code === 'record-length' ? path : path.replace(/\.length$/, '')
-  const row = field === '' ? -1 : layout.row(field)
-  const name = (row > 0 ? layout.name(row) : withRowLabels(field).replace(/^.*\./, '')) || 'The input'
-  return (TITLES[code] ?? (isBroken(severity) ? '$ does not decode.' : '$ is unusual.')).replace('$', () => name)
 }
 
 /** The names of APIs, structures and products keep their case. */

@@ -10,7 +10,7 @@ import { bytesOf } from '../../testdata/fixtures.ts'
 import type { Format } from '../../frame/frame-spec.ts'
 import type { Diagnosis } from '../diagnosis.ts'
 import { formatExplanation, formatRootCause, explanationTitle } from '../wording/format-diagnosis.ts'
-import { formatRemark } from '../remarks.ts'
+import { formatRemark } from '../wording/format-remark.ts'
 
 const all = caseFiles().filter(({ expect: { hex } }) => hex !== null)
 const ofKind = (...kinds: CaseFile['kind'][]): [string, CaseFile][] =>

@@ -8,7 +8,7 @@ import { decodeAs, encodeFrame, formatProblem } from '../../index.ts'
 import { anyFrameSubject, anyValue } from '../../testdata/arbitrary.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { formatExplanation, formatRootCause, explanationTitle } from '../wording/format-diagnosis.ts'
-import { formatRemark } from '../remarks.ts'
+import { formatRemark } from '../wording/format-remark.ts'
 import { runs } from '../../testdata/runs.ts'
 
 /** Steps for each byte, and a constant, for each read that was tried. */

@@ -9,9 +9,10 @@ import type { Connection, FrameKind, FrameList } from '../../conversation/frame-
 import { maskLogin } from '../../conversation/frame-secrets.ts'
 import { clientIdOf, specOf } from '../../conversation/listed-spec.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
-import { diagnose } from '../../diagnose/diagnose.ts'
-import { formatRemark } from '../../diagnose/remarks.ts'
-import { formatProblem } from '../../layout/format-problem.ts'
+import { assess } from '../../diagnose/assessment.ts'
+import { remarksOn } from '../../diagnose/remarks.ts'
+import { reportProblems } from '../../diagnose/wording/format-entry.ts'
+import { decodeAs } from '../../frame/decode.ts'
 import { maskHex } from '../../layout/secrets.ts'
 import { otherPeer } from '../../net/byte-stream.ts'
 import { formatQuantity } from '../../bytes/quantities.ts'
@@ -222,8 +223,10 @@ export class JsonLines {
 }
 
 function listProblems(list: FrameList, index: number, bytes: Uint8Array, clientId: string): string[] {
-  const { layout, problems, remarks } = diagnose(bytes, specOf(list, index, bytes))
-  const sentences = [...problems.map(formatProblem), ...remarks.map(formatRemark)]
+  const spec = { ...specOf(list, index, bytes), ...(list.withoutRecords.has(index) && { hasStandIns: true as const }) }
+  const layout = decodeAs(bytes, spec)
+  const assessment = assess({ layout, spec, diagnosis: { remarks: remarksOn(layout) } })
+  const sentences = reportProblems(assessment).map(({ message }) => message)
   const row = layout.row('header.clientId')
   if (clientId !== '' && row >= 0 && layout.value(row) === null)
     sentences.push(

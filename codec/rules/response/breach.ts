@@ -24,7 +24,7 @@ export interface Breach {
   readonly label: string
   /** The field of the request that it contradicts. By default, the element that asks for the struct. */
   readonly asked?: Field | undefined
-  /** Only for the rules that were released as remarks, and for a response that is decoded in another version. */
+  /** Only for the rules that a lone frame gets as remarks, and for a response that is decoded in another version. */
   readonly code?: 'correlation-id' | 'null-records' | 'nothing-whole' | 'response-version'
   /** Set if Kafka can send the same when its log changes while it builds the response: how likely that is the cause. */
   readonly race?: 'likely' | 'unlikely' | undefined

@@ -184,8 +184,5 @@ export function checkResponse(
   return found.sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
 }
 
-export const severityOfMismatch = ({ race }: ResponseMismatch): 'info' | 'warning' =>
-  race === 'likely' ? 'info' : 'warning'
-
 export const formatMismatch = ({ start, path, title, rule, request }: ResponseMismatch): string =>
   `At 0x${hexDigits(start)}, ${path}: ${title} ${rule}${request ? ` See ${request.path} in the request.` : ''}`

@@ -1,0 +1,39 @@
+/** Puts a remark into words. */
+import { hexDigits } from '../../bytes/hex.ts'
+import { formatCount, formatExactDuration } from '../../bytes/quantities.ts'
+import type { Remark, RemarkCode } from '../diagnosis.ts'
+
+const SENTENCES: Record<RemarkCode, string> = {
+  secret: 'this is a password or token in clear text. Remove it before you share these bytes',
+  'correlation-id': 'a response must repeat the correlation id of its request',
+  'size-missing':
+    'the size prefix is missing, so the other side would read the first 4 bytes as the size. Prefix the frame with its length as an int32',
+  'null-records':
+    'the records are null. The schema allows that, but librdkafka rejects it as MessageSetSize -1. Send an empty record set (length 0) instead',
+  refused:
+    'the broker does not support the requested version and responds with a v0 body. Brokers before 2.4 leave ApiKeys empty; later ones list the ApiVersions versions to retry with',
+  'refused-as-asked':
+    'a response with error 35 (UNSUPPORTED_VERSION) must have a v0 body, or clients cannot parse it. Write the body as v0',
+  'no-answer': 'with acks 0 the broker sends no response to this request',
+  'nothing-whole':
+    'the record set has no complete batch, only a partial one. If a consumer keeps getting this, its fetch size limit is below the size of one batch',
+  'control-bytes':
+    "the string ends in control bytes. Check its length: it may count a terminating NUL, which Kafka's strings do not have, or bytes of the next field",
+  'tag-order':
+    'tagged fields must be in ascending order of their tags (KIP-482). Kafka accepts these, but the encoder should sort them',
+  'late-records':
+    "a record is $ later than the batch's maxTimestamp. Check that each timestampDelta is in milliseconds since baseTimestamp. If they are, correct maxTimestamp",
+  'no-max-timestamp':
+    "maxTimestamp is not set, although the records have timestamps. Apache Kafka's brokers set it when they append a produced batch, but other implementations may rely on it",
+}
+
+function describeRemark({ code, expected, late }: Remark): string {
+  if (!late) return `${SENTENCES[code]}${expected === undefined ? '' : `. It should be ${expected}`}.`
+  const latest = expected === undefined ? '' : ` The latest record has ${expected}.`
+  const places = late.batches > 1 ? ` This occurs in ${formatCount(late.batches, 'batch', 'batches')}.` : ''
+  return `${SENTENCES[code].replace('$', formatExactDuration(BigInt(late.by))!)}.${latest}${places}`
+}
+
+/** One sentence or two with the offset and the path. */
+export const formatRemark = (remark: Remark): string =>
+  `At 0x${hexDigits(remark.offset)}, ${remark.path === '' ? '' : `${remark.path}: `}${describeRemark(remark)}`

@@ -1,0 +1,21 @@
+/** How to read the response to a request. */
+import { uint16At } from '../bytes/numbers.ts'
+import { API, ERROR } from '../catalog/api-keys.ts'
+import type { FrameSpec } from './frame-spec.ts'
+
+/** In an ApiVersions response, after the size and the correlation id. */
+const ERROR_CODE_OFFSET = 8
+
+/** Whether a response with its size refuses the version of ApiVersions that it was asked in. */
+export const isVersionRefusal = (apiKey: number | undefined, bytes: Uint8Array): boolean =>
+  apiKey === API.ApiVersions && uint16At(bytes, ERROR_CODE_OFFSET) === ERROR.UNSUPPORTED_VERSION
+
+/** A refusal has the body of v0 (KIP-511). */
+export function responseSpec({ apiKey, version }: Pick<FrameSpec, 'apiKey' | 'version'>, bytes: Uint8Array): FrameSpec {
+  return {
+    format: 'size+header+body',
+    side: 'response',
+    apiKey,
+    version: isVersionRefusal(apiKey, bytes) ? 0 : version,
+  }
+}
