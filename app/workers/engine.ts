@@ -21,6 +21,7 @@ import {
   parseTypedHex,
   isInputProblem,
   isMeantAsMessage,
+  isMove,
   loadExplainer,
   findProse,
   KEY_LOG_LINE,
@@ -192,7 +193,7 @@ function listCauses({ rootCause, explanations: [best] }: WorkerDiagnosis): Expla
   const { causes, newSize } = formatCauses(best)
   return causes.map(({ code, title, text, remedy: advice, at: { offset, end, path } }, i) => {
     // Half of a move would read as a removal.
-    const changes = code === 'throttle-time-misplaced' ? [] : best.fix?.changes
+    const changes = isMove(code) ? [] : best.fix?.changes
     const remedy = [advice, i === causes.length - 1 && newSize].filter(Boolean).join(' ')
     const change = changes?.find(({ start }) => start === offset || (start > offset && start < end))
     return { title, text, remedy, path, offset, end, change }

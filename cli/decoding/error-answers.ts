@@ -56,7 +56,7 @@ function listLastLines({ client, answers, omitted }: TextExplanation, hasFrames:
   return [
     omitted > 0 && `Only the first ${answers.length} are explained.`,
     !client && hasClientSettings && 'The text names no client, so the settings are those of the Java client.',
-    !hasFrames && `${formatWayToBytes(client)}.`,
+    !hasFrames && `${formatWayToBytes(client, answers)}.`,
   ].filter((line) => line !== false)
 }
 

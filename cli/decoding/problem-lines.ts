@@ -160,6 +160,9 @@ const MAX_REWRITE_BYTES = 1024
 const MAX_CHANGES = 8
 const MAX_CHANGE_BYTES = 16
 
+/** One byte that reads as another number in decimal. */
+const LIKE_DECIMAL = /^[1-9]\d$/
+
 function changeText(
   change: Fix['changes'][number],
   bytes: Uint8Array,
@@ -175,8 +178,9 @@ function changeText(
   const put = truncateHex(
     hexPairs(after, showSecrets ? [] : (change.secrets ?? []), same.first, after.length - same.last),
   )
-  if (old === '') return `At ${at} insert ${put}`
-  return put === '' ? `At ${at} remove ${old}` : `At ${at} write ${put} instead of ${old}`
+  const base = [old, put].some((hex) => LIKE_DECIMAL.test(hex)) ? ' (hex)' : ''
+  if (old === '') return `At ${at} insert ${put}${base}`
+  return put === '' ? `At ${at} remove ${old}${base}` : `At ${at} write ${put} instead of ${old}${base}`
 }
 
 /** How many unchanged bytes a long change shows before the first difference and after the last. */

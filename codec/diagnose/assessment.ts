@@ -160,7 +160,7 @@ function findCause({ layout, diagnosis = {} }: FrameEvidence): CauseEntry | unde
     cause,
     explanation,
     repairs: explanation ? listRepairs(explanation) : [],
-    isMistake: stopsDecoding(layout) || isHidden || isNested(cause),
+    isMistake: stopsDecoding(layout) || isHidden || isNested(cause) || cause.code === 'error-35-layout',
   }
 }
 

@@ -28,13 +28,19 @@ import { rank } from './cause/rank.ts'
 import { explainNestedValues } from './cause/nested-repairs.ts'
 import { type Hypothesis, Probe } from './hypotheses/probe.ts'
 import { decodesCleanly, isStructural, severeProblems } from './severe-problems.ts'
-import { onlyErrorCode, otherSide, otherVersion, wrongFrameVersion } from './hypotheses/versions.ts'
+import {
+  onlyErrorCode,
+  otherSide,
+  otherVersion,
+  refusalInLaterLayout,
+  wrongFrameVersion,
+} from './hypotheses/versions.ts'
 import { otherHeaderVersion, wrongCorrelationId } from './hypotheses/header.ts'
 import { wrongBatchField } from './hypotheses/batch-fields.ts'
 import { nullFields, wrongEncoding, wrongValueEncoding } from './hypotheses/encoding.ts'
 import { littleEndianBatches, provenBatchLengths, wrongChecksum } from './hypotheses/records.ts'
 import { noSize, oddSize, oddSizeOf, surplusBytes, wrongSize } from './hypotheses/size.ts'
-import { misplacedThrottleTime } from './hypotheses/throttle-time.ts'
+import { wrongFieldOrder } from './hypotheses/field-order.ts'
 import { valueVersion } from './hypotheses/value-version.ts'
 import { identify } from './identify/identify.ts'
 import { splitChunks } from './split/split-chunks.ts'
@@ -72,9 +78,9 @@ const ALL_HYPOTHESES: readonly Hypothesis[] = [
   valueVersion,
   ...BATCH_HYPOTHESES,
   nullFields,
-  misplacedThrottleTime,
   wrongEncoding,
   wrongValueEncoding,
+  wrongFieldOrder,
   otherVersion,
   otherSide,
   surplusBytes,
@@ -194,7 +200,14 @@ function explanationsOf(
 
 /** The mistakes that do not stop decoding. Those of the frame come before those inside its nested formats. */
 function explainSoundBytes(probe: Probe, lacksSize: boolean, expectedId?: number): Explanation[] {
-  const hypotheses = [noSize, valueVersion, provenBatchLengths, littleEndianBatches, wrongCorrelationId(expectedId)]
+  const hypotheses = [
+    noSize,
+    valueVersion,
+    provenBatchLengths,
+    littleEndianBatches,
+    refusalInLaterLayout,
+    wrongCorrelationId(expectedId),
+  ]
   const found = tryHypotheses(probe, hypotheses)
   const { explanations: nested, fitsOtherVersion } = explainNestedValues(probe)
   const comesFirst = ({ code }: Explanation): boolean =>

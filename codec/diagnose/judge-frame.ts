@@ -16,7 +16,7 @@ import { formatEntry, type ReportedProblem, reportProblems } from './wording/for
 export interface Verdict extends Pick<LayoutVerdict, 'status' | 'violations'> {
   /** What brokers do with the request, if it is not valid and that is known. */
   readonly reaction?: Reaction
-  /** For a malformed frame: the mistake, and the bytes that correct it. */
+  /** For a malformed frame, or a refusal of ApiVersions that is not v0: the mistake, and the bytes that correct it. */
   readonly cause?: RootCause
   readonly fix?: Fix
   /** If the body is of another version: the frame with its values in the version that it should have. */
@@ -72,7 +72,9 @@ export async function judgeFrame(
   const { status } = assessment
   const problems = reportProblems(assessment)
   const reaction = problems.find((one) => one.reaction)?.reaction
-  const [mistake] = status === 'malformed' ? entriesOf(assessment, 'cause') : []
+  const mistake = entriesOf(assessment, 'cause').find(
+    ({ code }) => status === 'malformed' || code === 'error-35-layout',
+  )
   const fix = mistake?.repairs.find((one) => !one.rewrite)?.fix
   const rewrite = mistake?.repairs.find((one) => one.rewrite)?.rewrite
   return {

@@ -22,6 +22,8 @@ const MAX_SEARCH_BYTES = 1 << 17
 export class Meter {
   steps = 0
   tried = 0
+  /** Whether something was left untried for lack of budget. */
+  hasRunOut = false
   #used = 0
   #bytes = 0
 
@@ -36,8 +38,11 @@ export class Meter {
     })
   }
 
+  /** Ask only for work that is waiting: a refusal sets `hasRunOut`. */
   get mayTry(): boolean {
-    return this.#used < MIN_READS || (this.#used < this.budget.reads && this.#bytes < this.budget.bytes)
+    const hasBudget = this.#used < MIN_READS || (this.#used < this.budget.reads && this.#bytes < this.budget.bytes)
+    this.hasRunOut ||= !hasBudget
+    return hasBudget
   }
 
   /** The steps that a search for repairs may take in a frame of this length. */
@@ -46,7 +51,8 @@ export class Meter {
     return Math.max(STEPS_PER_READ, Math.min(MAX_SEARCH_STEPS, share)) + 8 * Math.min(length, MAX_SEARCH_BYTES)
   }
 
-  countSearch(steps: number): void {
+  countSearch(steps: number, isComplete = true): void {
+    this.hasRunOut ||= !isComplete
     this.#used += Math.floor(Math.min(steps, MAX_SEARCH_STEPS) / STEPS_PER_READ)
     this.spend(0)
   }

@@ -1,6 +1,6 @@
 /** The remarks that need a batch's records. A diagnosis sees only those of uncompressed batches. */
 import type { Layout } from '../layout/layout.ts'
-import { findLateRecords, type LateRecords } from '../rules/late-records.ts'
+import { findOddRecords, type LateRecords, type MisnumberedRecords } from '../rules/odd-records.ts'
 import type { Remark } from './diagnosis.ts'
 
 export const byOffset = (a: Remark, b: Remark): number => a.offset - b.offset
@@ -23,8 +23,21 @@ function remarkOnTimes(all: readonly LateRecords[]): Remark[] {
   return [remark]
 }
 
-/** `decompressed` are the batches that are open. */
-export const remarkOnRecords = (layout: Layout, decompressed: readonly Layout[] = []): Remark[] =>
-  remarkOnTimes(findLateRecords(layout, decompressed))
+/** One remark for all batches. */
+function remarkOnOffsets(all: readonly MisnumberedRecords[]): Remark[] {
+  if (!all[0]) return []
+  const { start: offset, end, path, wrong: first } = all[0]
+  const misnumbered = { first, batches: all.length }
+  return [{ code: 'wrong-offset-deltas', severity: 'warning', offset, end, path, misnumbered }]
+}
 
-export const isRecordRemark = ({ late }: Remark): boolean => late !== undefined
+/** `decompressed` are the batches that are open. */
+export function remarkOnRecords(layout: Layout, decompressed: readonly Layout[] = []): Remark[] {
+  const all = findOddRecords(layout, decompressed)
+  return [
+    ...remarkOnTimes(all.filter((one) => one.kind === 'late')),
+    ...remarkOnOffsets(all.filter((one) => one.kind === 'misnumbered')),
+  ]
+}
+
+export const isRecordRemark = ({ late, misnumbered }: Remark): boolean => (late ?? misnumbered) !== undefined

@@ -38,7 +38,7 @@ export function remarksOn(layout: Layout, expectedId?: number, checksValues = tr
       words === 'sasl.salt' ||
       words === 'sasl.verifier' ||
       (role !== 'field' && (region === 'batch' || region === 'record'))
-    if (secret === true && !isPrecaution && layout.end(row) > layout.start(row)) add('secret', 'warning', row)
+    if (secret === true && !isPrecaution && hasContent(layout, row)) add('secret', 'warning', row)
     if (checksValues && secret !== true && endsInControlBytes(layout, row)) add('control-bytes', 'warning', row)
     if (role !== 'field') continue
     if (schema?.name === 'FetchResponse' && name === 'Records' && layout.value(row) === null)
@@ -60,6 +60,12 @@ export function remarksOn(layout: Layout, expectedId?: number, checksValues = tr
   }
   const ofRecords = checksValues && decodesCleanly(layout) ? remarkOnRecords(layout) : []
   return [...found.values(), ...ofRecords].sort(byOffset)
+}
+
+/** A null or empty string or byte array has only its length. */
+function hasContent(layout: Layout, row: number): boolean {
+  const content = layout.content(row)
+  return content === undefined ? layout.end(row) > layout.start(row) : Boolean(content?.length)
 }
 
 /** Whether a string of a header or body is text with control bytes after it. Tabs and line breaks are ordinary in messages. */

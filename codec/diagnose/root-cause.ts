@@ -57,6 +57,8 @@ export function consequencesOf(
   const follows = (problem: Problem): boolean => {
     if (own) return own.severity === 'incomplete' && problem.severity === 'incomplete' && !isSame(problem, own)
     if (!problems.some(({ severity }) => isBroken(severity))) return false
+    if (problem.code === 'crc-mismatch' && best?.code === code && best.also?.some((one) => one.code === 'crc'))
+      return false
     const remains = best?.code === code && best.problems.some((left) => isSame(left, problem))
     return (
       !remains &&
@@ -75,7 +77,12 @@ export const HIDDEN_BATCH_MISTAKES: ReadonlySet<Explanation['code']> = new Set([
 ])
 
 /** All mistakes that do not stop decoding. */
-const NON_FATAL_CODES = new Set<Explanation['code']>([...HIDDEN_BATCH_MISTAKES, 'value-version', 'correlation-id'])
+const NON_FATAL_CODES = new Set<Explanation['code']>([
+  ...HIDDEN_BATCH_MISTAKES,
+  'value-version',
+  'correlation-id',
+  'error-35-layout',
+])
 
 /** With a size that no broker accepts, an unknown API shows that no frame begins here. */
 const noFrame = ([size, api]: readonly Problem[]): Problem | undefined =>

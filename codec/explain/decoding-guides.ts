@@ -1,4 +1,5 @@
-/** What it means when a client cannot decode a response or a record, and the usual causes. */
+/** What it means when a client cannot decode a response or a record, or a broker its log, and the usual causes. */
+import { ERROR } from '../catalog/api-keys.ts'
 import type { ErrorGuide } from '../catalog/errors/error-guide.ts'
 
 export const DECODING_GUIDES = {
@@ -74,6 +75,35 @@ export const DECODING_GUIDES = {
       { title: 'A log segment is damaged', detail: 'Then consumers fail at the same offset each time.' },
     ],
   },
+  'damaged-log': {
+    name: 'Damaged log segment or index',
+    routine: 'not-routine',
+    meaning:
+      'A broker found a file of a partition that it cannot use. When it recovers that log, it rebuilds the indexes, and truncates a segment at the first invalid batch.',
+    causes: [
+      {
+        title: 'The broker or its machine stopped before the files were flushed',
+        detail: 'Then the damage is at the end of the log.',
+      },
+      { title: 'The disk failed or was full, or another program changed the files' },
+    ],
+  },
+  'malformed-record': {
+    name: 'INVALID_RECORD',
+    code: ERROR.INVALID_RECORD,
+    api: 'Produce',
+    routine: 'not-routine',
+    meaning:
+      'The records of a batch do not fit their format, so a broker refuses the batch, or a consumer fails on it. Paste the bytes of the batch to find the wrong byte.',
+    causes: [
+      {
+        title: 'The producer encodes its records wrongly',
+        detail:
+          'Their lengths, deltas and header counts are zigzag varints, and a record without headers still has a count of 0.',
+      },
+      { title: 'A proxy has rewritten the batch, and computed a new CRC' },
+    ],
+  },
   'unknown-magic-byte': {
     name: 'No schema id in the record',
     routine: 'not-routine',
@@ -102,4 +132,4 @@ export const DECODING_GUIDES = {
       },
     ],
   },
-} as const satisfies Record<string, Pick<ErrorGuide, 'name' | 'meaning' | 'routine' | 'causes'>>
+} as const satisfies Record<string, Pick<ErrorGuide, 'name' | 'meaning' | 'routine' | 'causes'> & Partial<ErrorGuide>>

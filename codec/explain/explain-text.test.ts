@@ -1,5 +1,6 @@
 /** Which errors a text has. The clients' own sentences are tested in scripts/wordings/ and scripts/kafka/. */
 import { describe, expect, it } from 'vitest'
+import { wayToBytes } from '../input/prose/get-bytes.ts'
 import { MEANINGS } from '../catalog/meaning-tables.ts'
 import { getDefinition } from '../catalog/settings/setting-table.ts'
 import { explainText, forClient } from './explain-text.ts'
@@ -141,6 +142,12 @@ const WITHOUT_CODE = [
   [`${JAVA}a batch is corrupt (stored crc = 1, computed crc = 2)`, 'wrong-checksum'],
   [`${RDKAFKA}the batch at offset 7 failed CRC32C check`, 'wrong-checksum'],
   ['kafka - a batch with a mismatching CRC', 'wrong-checksum'],
+  ['WARN Found a corrupted index file corresponding to log file /data/a-0/00000000000000000000.log', 'damaged-log'],
+  ['WARN [LogLoader partition=a-0, dir=/data] Corruption found in segment 0, truncating to offset 7', 'damaged-log'],
+  [
+    'CorruptRecordException: Found record size 0 smaller than minimum record overhead (14) in file /data/a-0/0.log.',
+    'damaged-log',
+  ],
   ['Error deserializing Avro message for id -1: Unknown magic byte!', 'unknown-magic-byte'],
   ['Error deserializing VALUE for partition a-0 at offset 5', 'undeserializable-record'],
   ['kafka.SerializationException: bad JSON\n\tat shop.Orders.deserialize(Orders.java:9)', 'undeserializable-record'],
@@ -281,4 +288,18 @@ describe('a transaction that the leader could not verify', () => {
       [13, null],
     ])
   })
+})
+
+it.each(['Found invalid number of record headers -5', 'Incorrect declared batch size, premature EOF reached'])(
+  'blames the encoding first for "%s"',
+  (message) => {
+    const { answers } = explainText(`org.apache.kafka.common.InvalidRecordException: ${message}`)!
+    expect(answers).toMatchObject([{ code: 87, condition: 'malformed-record' }])
+    expect(answers[0]!.causes[0]!.title).toBe('The producer encodes its records wrongly')
+  },
+)
+
+it('sends the reader of a broker’s line about a corrupt index to the directory', () => {
+  const { client, answers } = explainText('WARN Corrupt index found, index file /data/a-0/0.index (kafka.log.Log)')!
+  expect(wayToBytes(client, answers).advice).toContain('Open the partition’s directory')
 })

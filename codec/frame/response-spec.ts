@@ -1,6 +1,7 @@
 /** How to read the response to a request. */
 import { uint16At } from '../bytes/numbers.ts'
 import { API, ERROR } from '../catalog/api-keys.ts'
+import type { Layout } from '../layout/layout.ts'
 import type { FrameSpec } from './frame-spec.ts'
 
 /** In an ApiVersions response, after the size and the correlation id. */
@@ -9,6 +10,13 @@ const ERROR_CODE_OFFSET = 8
 /** Whether a response with its size refuses the version of ApiVersions that it was asked in. */
 export const isVersionRefusal = (apiKey: number | undefined, bytes: Uint8Array): boolean =>
   apiKey === API.ApiVersions && uint16At(bytes, ERROR_CODE_OFFSET) === ERROR.UNSUPPORTED_VERSION
+
+/** Whether a refusal is decoded in a later version than v0. */
+export function isRefusalInLaterLayout(layout: Layout): boolean {
+  const { apiKey, side, version } = layout.subject
+  const row = apiKey === API.ApiVersions && side === 'response' && version !== 0 ? layout.row('body.ErrorCode') : -1
+  return row >= 0 && layout.value(row) === ERROR.UNSUPPORTED_VERSION
+}
 
 /** A refusal has the body of v0 (KIP-511). */
 export function responseSpec({ apiKey, version }: Pick<FrameSpec, 'apiKey' | 'version'>, bytes: Uint8Array): FrameSpec {

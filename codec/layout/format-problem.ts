@@ -198,7 +198,7 @@ const CLAUSES: Record<Exclude<ProblemCode, keyof typeof PREDICATES>, Sentence> =
   'stream-trailing-bytes': (e, a, { offset }) =>
     `the compressed stream ends at byte ${offset}, where only another one can begin (${e}), but ${a} follows`,
   'stream-nonstandard': (e, a, { offset }) =>
-    `the compressed stream has ${a} at byte ${offset}, where Kafka writes ${e}. This non-standard form is decompressed here, but brokers or other clients may reject it`,
+    `the compressed stream has ${a} at byte ${offset}, where Kafka writes ${e}. Wirescope tolerates this deviation, but brokers or other clients may reject it`,
   'lz4-header-checksum': (e, a) =>
     `the checksum in the LZ4 frame's header covers ${a} where it should cover ${e}. Old clients with magic 0 made this mistake; newer clients and brokers reject it`,
   'invalid-value': (e, a) => `cannot be read as ${e}: ${String(a).replace(/\.$/, '')}`,
@@ -210,7 +210,7 @@ const CLAUSES: Record<Exclude<ProblemCode, keyof typeof PREDICATES>, Sentence> =
 const SENTENCES: Record<ProblemCode, Sentence> = { ...PREDICATES, ...CLAUSES }
 
 /** The mistake that gives the stored checksum. */
-const CRC_CAUSES: Record<CrcCause, string> = {
+export const CRC_CAUSES: Record<CrcCause, string> = {
   zero: 'It was left at zero, so it was probably never computed',
   'crc-32': 'It is the CRC-32 of gzip and zlib over the right bytes, but batches need CRC-32C (Castagnoli)',
   'crc-32c': 'It is the CRC-32C over the right bytes, but messages of magic 0 and 1 need the CRC-32 of gzip and zlib',

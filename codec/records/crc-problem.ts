@@ -4,6 +4,7 @@ import { crc32 } from '../bytes/crc32.ts'
 import { crc32c } from '../bytes/crc32c.ts'
 import { hexDigits } from '../bytes/hex.ts'
 import type { CrcCause } from '../layout/problem.ts'
+import { ASTERISK } from '../layout/secrets.ts'
 import type { NotedProblem, Tape } from '../layout/tape.ts'
 import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET, MESSAGE_HEAD } from './value.ts'
 
@@ -72,6 +73,19 @@ export function crcProblem(
     cause: causeOf(bytes, start, at, end, stored, computed, rule),
     covers: { start: from, end, sum: rule.sum },
   }
+}
+
+/** The mistake that gives the checksum of a batch. `at` is where it is written. */
+export const findCrcCause = (batch: Uint8Array, at: number, stored: number): CrcCause =>
+  causeOf(batch, 0, at, batch.length, stored, crc32c(batch, at + 4, batch.length), BATCH)
+
+/** No masked secret is shorter, in practice. */
+const MIN_MASK_LENGTH = 4
+
+/** Whether asterisks may have replaced a secret in a batch, which breaks its checksum. */
+export function hasMask(bytes: Uint8Array): boolean {
+  let run = 0
+  return bytes.some((byte) => (run = byte === ASTERISK ? run + 1 : 0) >= MIN_MASK_LENGTH)
 }
 
 const hex = (crc: number): string => `0x${hexDigits(crc, 8)}`

@@ -154,6 +154,33 @@ export function forEachKey(records: Uint8Array, visit: (start: number, end: numb
   }
 }
 
+/** The first record of a batch whose offsetDelta is impossible. Gaps are not: compaction leaves them. */
+export interface WrongOffsetDelta {
+  readonly record: number
+  readonly delta: number
+  /** `repeats` and `falls` compare it with the record before it, and `passes` with lastOffsetDelta. */
+  readonly fault: 'repeats' | 'falls' | 'negative' | 'passes'
+  /** The delta before it, or lastOffsetDelta. */
+  readonly limit: number
+}
+
+/** `records` are uncompressed, and are checked as far as they are whole. */
+export function findWrongOffsetDelta(records: Uint8Array, lastOffsetDelta: number): WrongOffsetDelta | undefined {
+  const cursor = new RecordCursor(records)
+  for (let record = 0, previous = -1; cursor.at < records.length; record++) {
+    const end = cursor.varint() + cursor.at++
+    cursor.varint()
+    const delta = cursor.varint()
+    if (cursor.at >= end || end > records.length) return undefined
+    if (delta < 0) return { record, delta, fault: 'negative', limit: 0 }
+    if (delta <= previous) return { record, delta, fault: delta === previous ? 'repeats' : 'falls', limit: previous }
+    if (delta > lastOffsetDelta) return { record, delta, fault: 'passes', limit: lastOffsetDelta }
+    previous = delta
+    cursor.at = end
+  }
+  return undefined
+}
+
 /** Gets the uncompressed records of a batch, and says whether to leave them out. */
 export type SkipRecords = (records: Uint8Array, count: number) => boolean
 

@@ -4,7 +4,7 @@
  */
 import { LOG_APPEND_TIME, LOG_OVERHEAD } from '../records/value.ts'
 import type { Field } from './field.ts'
-import { latestTimestamp } from './late-records.ts'
+import { latestTimestamp } from './odd-records.ts'
 import { BATCH, inBatch } from './produce-rules.ts'
 import { inApis, isNull, type BrokerRule } from './rule.ts'
 

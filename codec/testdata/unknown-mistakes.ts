@@ -1,6 +1,6 @@
 /**
  * Mistakes that the diagnosis does not know, to measure how often it is sure of a wrong cause. They must stay out of
- * `diagnose/repair/mistakes.ts`. For tests and benchmarks only.
+ * `diagnose/repair/mistakes.ts`. The first two are made in one element, and are known only if it is the only one. For tests and benchmarks only.
  */
 import { concat, sameBytes, spliced } from '../bytes/byte-arrays.ts'
 import { uvarintBytes } from '../bytes/varint.ts'

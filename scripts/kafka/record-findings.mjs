@@ -73,10 +73,14 @@ async function scripted(address, run) {
   broker.close()
 }
 
-/** A request with one record of the current time. @param {string} name */
-async function produce(name) {
+/** A request with a record of the current time for each delta. @param {string} name */
+async function produce(name, offsetDeltas = [0]) {
   const records = await encodeRecords([
-    { baseTimestamp: BigInt(Date.now()), records: [{ key: null, value: Buffer.from('tea') }] },
+    {
+      baseTimestamp: BigInt(Date.now()),
+      lastOffsetDelta: offsetDeltas.length - 1,
+      records: offsetDeltas.map((offsetDelta) => ({ offsetDelta, key: null, value: Buffer.from('tea') })),
+    },
   ])
   return { acks: -1, timeoutMs: 5000, topicData: [{ name, partitionData: [{ index: 0, records }] }] }
 }
@@ -108,6 +112,8 @@ const RECORDINGS = {
     scripted(plain, async (broker) => broker.request('Produce', 9, { ...(await produce('compacted')), acks: 0 })),
   'closed-by-broker': () => kcat(plain, '-P -t orders -X retries=0', `${'x'.repeat(60_000)}\n`),
   'stale-leader': () => scripted(second, async (broker) => broker.request('Produce', 9, await produce('orders'))),
+  'wrong-offset-deltas': () =>
+    scripted(plain, async (broker) => broker.request('Produce', 9, await produce('orders', [0, 0, 0]))),
   'error-response': () => kcat(plain, '-P -t compacted', 'tea\n'),
   'malformed-frame': () =>
     scripted(plain, (broker) => {

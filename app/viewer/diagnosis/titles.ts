@@ -81,6 +81,7 @@ const REMARK_TITLES: Partial<Record<Remark['code'], string>> = {
   'control-bytes': 'A string ends in control bytes.',
   'tag-order': 'The tags are out of order.',
   'late-records': 'A record is later than maxTimestamp.',
+  'wrong-offset-deltas': 'A record has a wrong offsetDelta.',
 }
 
 export const describeRemarkBriefly = ({ code }: Remark): string => REMARK_TITLES[code] ?? 'The frame is unusual.'

@@ -8,6 +8,7 @@ import { repairedBytes, typedBytes } from '../grid/byte-writer.ts'
 import {
   formatQuantity,
   isNested,
+  isRefusalInLaterLayout,
   rankEntries,
   type ResponseMismatch,
   UNRECOGNISED_FORMAT,
@@ -212,7 +213,9 @@ function judgeForeign(sentence: string): FrameVerdict {
 
 /** Whether more is wrong than a broken rule, which needs no diagnosis. */
 const isOdd = (state: JudgedState): boolean =>
-  rankEntries(assessState(state)).some(({ kind }) => kind !== 'rule') || findValueWarning(state) !== undefined
+  rankEntries(assessState(state)).some(({ kind }) => kind !== 'rule') ||
+  findValueWarning(state) !== undefined ||
+  isRefusalInLaterLayout(state.layout)
 
 function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
   const { shown, diagnoses, isGuess, openVersions, foreign, caveat, isStale, findMeant, startsNoFrame, lacksEnd } =

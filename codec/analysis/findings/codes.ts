@@ -23,6 +23,7 @@ export const FINDING_CODES = [
   'advertised-listener-unreachable',
   'log-truncated',
   'duplicate-records',
+  'wrong-offset-deltas',
   'slow-broker',
   'slow-replication',
   'high-watermark-stalled',

@@ -50,7 +50,7 @@ export interface RuleHooks {
   readonly apis?: readonly number[] | undefined
   readonly request?: ((frame: SeenFrame) => void) | undefined
   readonly response?: ((frame: SeenFrame) => void) | undefined
-  /** A produced batch whose records can be read. */
+  /** A batch of a frame or a log segment whose records can be read. */
   readonly batch?: ((frame: SeenFrame, batch: OpenedBatch) => void) | undefined
   /** An error code of a response. True if the rule explains it: later rules then do not see it. */
   readonly error?: ((frame: SeenFrame, error: FrameError) => boolean) | undefined

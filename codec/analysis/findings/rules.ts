@@ -27,6 +27,7 @@ import { keyInTwoPartitions } from './rules/keys.ts'
 import { partitionOffline, sharedAddress } from './rules/leaders.ts'
 import { hotPartition, producerChurn, smallBatches } from './rules/load.ts'
 import { malformedFrame } from './rules/malformed.ts'
+import { wrongOffsetDeltas } from './rules/offset-deltas.ts'
 import { earlyCommit, readAgain } from './rules/offsets.ts'
 import { acks0ConnectionClosed, duplicateRecords, logTruncated } from './rules/producers.ts'
 import { fetchHeld, noPartitions, startsAtEnd, topicCreated } from './rules/quiet.ts'
@@ -70,6 +71,7 @@ export const FINDING_RULES: Readonly<Record<FindingCode, FindingRule>> = {
   'advertised-listener-unreachable': advertisedListenerUnreachable,
   'log-truncated': logTruncated,
   'duplicate-records': duplicateRecords,
+  'wrong-offset-deltas': wrongOffsetDeltas,
   'slow-broker': slowBroker,
   'slow-replication': slowReplication,
   'high-watermark-stalled': highWatermarkStalled,

@@ -1,20 +1,12 @@
 /** Finds the batches whose CRC is wrong, without reading their records. */
-import { ASTERISK } from '../../layout/secrets.ts'
 import { isSecretTopic } from '../../nested/secrets/secret-records.ts'
+import { hasMask } from '../../records/crc-problem.ts'
 import { type Batch, hasRightChecksum, listBatches } from '../../records/walk-records.ts'
 import type { RecordSet } from '../facts/frame-details.ts'
-
-/** No masked secret is shorter, in practice. */
-const MIN_MASK_LENGTH = 4
 
 /** Masking a batch of a configuration topic breaks its CRC, which is no corruption. `topic` is a name or an id. */
 export const hasWrongCrc = ({ bytes, isTruncated }: Batch, topic: string | undefined): boolean =>
   !isTruncated && !hasRightChecksum(bytes, 0, bytes.length) && !(isSecretTopic(topic) && hasMask(bytes))
-
-function hasMask(bytes: Uint8Array): boolean {
-  let run = 0
-  return bytes.some((byte) => (run = byte === ASTERISK ? run + 1 : 0) >= MIN_MASK_LENGTH)
-}
 
 export function countWrongCrcs(
   bytes: Uint8Array,

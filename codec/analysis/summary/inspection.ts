@@ -5,7 +5,6 @@
  * traffic.
  */
 import type { Decompressors } from '../../records/decompress.ts'
-import { API } from '../../catalog/api-keys.ts'
 import { FindingLog, NOT_ENDING } from '../findings/finding-log.ts'
 import type { RuleContext, RuleHooks, SeenFrame } from '../findings/rule.ts'
 import { FINDING_RULES } from '../findings/rules.ts'
@@ -152,11 +151,11 @@ export class Inspection {
     const onBatch = (batch: OpenedBatch): void => {
       for (const hook of this.#batchHooks) hook(frame, batch)
     }
-    const { index, bytes, session, apiKey } = frame
+    const { index, bytes, session } = frame
     if (this.list.isComplete(index))
       this.list.addCaveat('wrong-crc', countWrongCrcs(bytes, this.notes.details.recordSets, this.notes.topicOf))
     const client = session.connection.clientId ?? ''
-    this.loads.add(index, bytes, this.notes.details.recordSets, client, apiKey === API.Produce ? onBatch : undefined)
+    this.loads.add(index, bytes, this.notes.details.recordSets, client, onBatch)
   }
 
   #inspectResponse(frame: SeenFrame): void {

@@ -47,7 +47,7 @@ export class RecordLoads {
     bytes: Uint8Array,
     sets: readonly RecordSet[],
     client: string,
-    onBatch?: (batch: OpenedBatch) => void,
+    onBatch: (batch: OpenedBatch) => void,
   ): void {
     const loads: RecordLoad[] = []
     for (const set of sets) {
@@ -93,7 +93,7 @@ export class RecordLoads {
     bytes: Uint8Array,
     set: RecordSet,
     client: string,
-    onBatch?: (batch: OpenedBatch) => void,
+    onBatch: (batch: OpenedBatch) => void,
   ): void {
     load.records += set.records
     for (const batch = this.#batches.open(bytes, set.start, set.end); batch.next();) {
@@ -104,8 +104,8 @@ export class RecordLoads {
       if (count === 0 || (isLegacy && isCompressed)) continue
       const { records, ratio } = isCompressed
         ? this.#sample(bytes.subarray(at, at + size), batch.attributes, `${String(set.topic)} ${client}`)
-        : { records: onBatch && bytes.subarray(at + BATCH_HEADER, at + size), ratio: 1 }
-      if (records && !isLegacy) onBatch?.({ set, offset: at, records })
+        : { records: bytes.subarray(at + BATCH_HEADER, at + size), ratio: 1 }
+      if (records && !isLegacy) onBatch({ set, offset: at, records })
       if (Number.isNaN(ratio)) continue
       load.bytes += size
       load.uncompressedBytes += size * ratio

@@ -18,12 +18,16 @@ it.each([
   ['takes two bytes for text', 'length-missing', heartbeat(0, `6f72 00000007 0008 ${MEMBER}`)],
   ['leaves an implausible value', 'no-plus-one', heartbeat(4, `00 06 ${GROUP} 87654321 09 ${MEMBER} 00 00`)],
   ['discards a value', 'surplus-bytes', heartbeat(0, `0006 ${GROUP} 00000007 0008 ${MEMBER} 000001`)],
-  ['fills a null that may belong beside it', 'null-fields', heartbeat(3, `0006 ${GROUP} 00000007 ffff 0008 ${MEMBER}`)],
 ])('a fix that %s is a possible cause, and is still offered', (_, code, bytes) => {
   const { rootCause, explanations } = diagnose(bytes)
   expect(explanations[0]).toMatchObject({ code, doubt: 'weak' })
   expect(diagnose(spliced(bytes, explanations[0]!.fix!.changes)).problems).toEqual([])
   expect(formatRootCause(rootCause!, explanations[0])).toMatch(/^Possible cause: /)
+})
+
+it('a fix that fills a null that may belong beside it is one possible cause, and the swap is another', () => {
+  const { explanations } = diagnose(heartbeat(3, `0006 ${GROUP} 00000007 ffff 0008 ${MEMBER}`))
+  expect(explanations.slice(0, 2)).toMatchObject([{ code: 'null-fields', doubt: 'others' }, { code: 'field-order' }])
 })
 
 it.each([

@@ -4,12 +4,16 @@ import type { Range } from '../../bytes/range.ts'
 import { decodeAs } from '../../frame/decode.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { hasSecrets, overlaps, secretsIn } from '../../layout/secrets.ts'
-import type { Explanation, Fix } from '../diagnosis.ts'
+import { type Explanation, type Fix, isMove } from '../diagnosis.ts'
 
 /** `broken` is the frame before any fix, with its nested formats. */
 export function withSecrets(explanation: Explanation, broken: Layout): Explanation {
   const { fix, fixedSpec, rewrite } = explanation
-  const mark = (one: Fix, secrets: readonly Range[]): Fix => markChanges(one, secrets, secretsIn(broken))
+  const mark = (one: Fix, secrets: readonly Range[]): Fix => {
+    const masked = secretsIn(broken)
+    const movesMasked = isMove(explanation.code) && one.changes.some(({ start, end }) => overlaps(masked, start, end))
+    return markChanges(one, movesMasked ? [{ start: 0, end: Infinity }] : secrets, masked)
+  }
   const fixed = fix && fixedSpec && hasSecrets(broken) && decodeAs(spliced(broken.bytes, fix.changes), fixedSpec)
   return {
     ...explanation,

@@ -92,7 +92,7 @@ describe('an assignment without UserData', () => {
       rootCause: { code: 'field-missing', path: 'body.Assignment.UserData', offset: 0x39, end: 0x39 },
     })
     expect(formatExplanation(diagnosis.best)).toBe(
-      'body.Assignment.UserData at 0x0039 is missing. Insert UserData; its default is ff ff ff ff. The size becomes 58.',
+      'body.Assignment.UserData at 0x0039 is missing. Insert UserData; its default is ff ff ff ff (hex). The size becomes 58.',
     )
   })
 
@@ -242,7 +242,7 @@ describe('a tagged field with a stale size', () => {
     )
     expect(diagnosis.rootCause).toMatchObject({ code: 'tag-size', path: 'body._tags[0].size', offset: 16, end: 17 })
     expect(formatExplanation(diagnosis.best)).toBe(
-      'The tagged field NodeEndpoints has 21 bytes, but its size, body._tags[0].size at 0x0010, is 31. The size counts only the bytes of the value. Write 15 at 0x0010.',
+      'The tagged field NodeEndpoints has 21 bytes, but its size, body._tags[0].size at 0x0010, is 31. The size counts only the bytes of the value. Write 0x15 at 0x0010.',
     )
   })
 

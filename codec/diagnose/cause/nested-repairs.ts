@@ -21,6 +21,8 @@ import { type FixAttempt, type Hypothesis, locationOf, Probe } from '../hypothes
 import { checksumChanges } from '../hypotheses/records.ts'
 import { surplusBytes } from '../hypotheses/size.ts'
 import { valueVersion } from '../hypotheses/value-version.ts'
+import { wrongFieldOrder } from '../hypotheses/field-order.ts'
+import { afterShortSearch } from './doubts.ts'
 import { Meter } from '../meter.ts'
 import { plausibility } from '../score/plausibility.ts'
 import { decodesCleanly, listSuspectValues } from '../severe-problems.ts'
@@ -29,7 +31,7 @@ import { fixOf, withSizeChange } from '../hypotheses/change-bytes.ts'
 import { fieldNameOf } from '../../layout/path.ts'
 import { tryHypotheses } from './try-attempts.ts'
 
-const HYPOTHESES: readonly Hypothesis[] = [nullFields, wrongEncoding, wrongValueEncoding, surplusBytes]
+const HYPOTHESES: readonly Hypothesis[] = [nullFields, wrongEncoding, wrongValueEncoding, wrongFieldOrder, surplusBytes]
 
 /** A fix leaves further values broken. */
 const MAX_VALUES = 2000
@@ -70,6 +72,7 @@ export function explainNestedValues(outer: Probe): NestedExplanations {
   const [first, ...others] = listBrokenValues(probe)
   if (!first) return { explanations: [], fitsOtherVersion: true }
   const found = tryHypotheses(probeOf(first, probe.meter), [valueVersion, ...HYPOTHESES])
+  const isCutShort = probe.meter.hasRunOut
   const version = found.find(({ code }) => code === 'value-version')
   const fitsOtherVersion = found[0] === version
   // An encoder may have meant the version that it states, and lack a field of it. Other repairs would be chance.
@@ -81,7 +84,7 @@ export function explainNestedValues(outer: Probe): NestedExplanations {
     )
   const explanations = explainAll(probe, first, others, repairs)
   outer.meter.add(probe.meter)
-  return { explanations, fitsOtherVersion }
+  return { explanations: isCutShort ? explanations.map(afterShortSearch) : explanations, fitsOtherVersion }
 }
 
 const probeOf = ({ spec, layout }: BrokenValue, meter: Meter, hasOneMistake = false): Probe =>

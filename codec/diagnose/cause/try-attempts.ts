@@ -5,7 +5,7 @@ import { composeSplices, offsetBefore, placeSplices, spliced } from '../../bytes
 import { crc32c } from '../../bytes/crc32c.ts'
 import { getApi } from '../../catalog/apis.ts'
 import type { Layout } from '../../layout/layout.ts'
-import { fixOf, withSizeChange } from '../hypotheses/change-bytes.ts'
+import { fixOf, isEffective, withSizeChange } from '../hypotheses/change-bytes.ts'
 import { type Cause, type Fix, type Explanation, type ExplanationCode } from '../diagnosis.ts'
 import { isWeak } from './doubts.ts'
 import { withLeadPerElement, type WithMisfit, withNeighbours } from './equal-fits.ts'
@@ -146,21 +146,31 @@ function repair(probe: Probe, attempt: FixAttempt, spec: FrameSpec, isFollowUp: 
   let layout = probe.read(fixed, spec)
   // A shorter batch length must not turn the rest of the batch into another, partial one.
   if (attempt.code === 'batch-length' && countLeftovers(layout) > countLeftovers(probe.layout)) return undefined
-  const causes = [...(attempt.also ?? []), ...size.causes]
+  const causes = [...(attempt.also ?? []), ...size.causes, ...(attempt.checksum ? [attempt.checksum] : [])]
   let { cost } = size
   const isBrokenOnlyInRecords =
     layout.problems.length > 0 && severeProblems(layout).every(({ path }) => /records/i.test(path))
   const [next] =
-    isBrokenOnlyInRecords && !isFollowUp && !attempt.also?.length
-      ? tryHypotheses(new Probe(fixed, spec, layout, meter), BATCH_HYPOTHESES, true)
+    isBrokenOnlyInRecords && !isFollowUp
+      ? tryHypotheses(
+          new Probe(fixed, spec, layout, meter),
+          attempt.also?.length ? [wrongChecksum] : BATCH_HYPOTHESES,
+          true,
+        )
       : []
   if (next?.fix) {
-    const offset = offsetBefore(placeSplices(changes), next.at.offset)
-    const at = { ...next.at, offset, end: offset + next.at.end - next.at.offset }
-    if (next.code !== attempt.code) causes.push({ code: next.code, at, facts: next.facts })
+    const placed = placeSplices(changes)
+    for (const { code, at, facts } of [next, ...(next.also ?? [])]) {
+      const offset = offsetBefore(placed, at.offset)
+      const known = causes.findIndex((one) => one.code === 'crc' && code === 'crc')
+      if (known >= 0) causes[known] = withMorePlaces(causes[known]!, facts)
+      else if (code !== attempt.code)
+        causes.push({ code, at: { ...at, offset, end: offset + at.end - at.offset }, facts })
+    }
     cost += costOf(next.code)
     fixed = spliced(fixed, next.fix.changes)
-    changes = composeSplices(changes, next.fix.changes, fixed)
+    // A size can come back to what was written.
+    changes = composeSplices(changes, next.fix.changes, fixed).filter((change) => isEffective(bytes, change))
     layout = probe.read(fixed, spec)
   }
   // The batches confirm the length of their field, whatever is wrong inside them.
@@ -168,6 +178,11 @@ function repair(probe: Probe, attempt: FixAttempt, spec: FrameSpec, isFollowUp: 
     decodesCleanly(layout) || (attempt.code === 'records-length' && isBrokenOnlyInRecords && !attempt.also?.length)
   return isConfirmed ? { fixed, layout, fix: fixOf(bytes, fixed, changes), also: causes, cost } : undefined
 }
+
+const withMorePlaces = (cause: Cause, { places }: Cause['facts']): Cause => ({
+  ...cause,
+  facts: { ...cause.facts, places: Number(cause.facts.places) + Number(places) },
+})
 
 const countLeftovers = ({ problems }: Layout): number =>
   problems.filter(({ code }) => code === 'partial-batch' || code === 'zero-padding').length

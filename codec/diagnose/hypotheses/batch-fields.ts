@@ -22,6 +22,7 @@ import {
   type BatchSite,
   codecIdAt,
   findBatches,
+  findWrongCrc,
   fixEveryBatch,
   skipRecords,
   withCrc,
@@ -60,13 +61,14 @@ export function* wrongBatchField(probe: Probe): Iterable<FixAttempt> {
     if (cost > fitting[0]!.cost + NEIGHBOUR_MARGIN || !probe.meter.mayTry) break
     const { field, width, ranges } = wrong
     const { start, end } = ranges[field.name]
-    const { fixes, changes } = fixEveryBatch(layout, (one) =>
+    const { fixes, changes, checksum } = fixEveryBatch(layout, (one) =>
       isSuspect(bytes, one) ? fixHeader(bytes, one, wrong) : undefined,
     )
     yield {
       code: width === 0 ? 'field-missing' : 'integer-width',
       spec: resolvedSpec(probe),
       changes,
+      checksum,
       cost,
       evidence: penalty > 0 ? 'ambiguous' : undefined,
       at: { offset: site.start + start, end: site.start + end, path: `${site.path()}.${field.name}` },
@@ -121,10 +123,15 @@ function fixHeader(bytes: Uint8Array, { start, limit }: BatchStart, wrong: Wrong
     end: start + ranges[one.name].end,
     bytes: batch.slice(one.start, one.end),
   })).filter((change) => isEffective(bytes, change))
-  const penalty =
-    penaltyOfHeader(written, summary) + (fitsCrc(rest.subarray(0, end), written, wrong) ? 0 : BATCH_PENALTIES.crc)
+  const hasRightCrc = fitsCrc(rest.subarray(0, end), written, wrong)
+  const penalty = penaltyOfHeader(written, summary) + (hasRightCrc ? 0 : BATCH_PENALTIES.crc)
+  // In a field of another width, the checksum is that mistake already.
+  const isCrcApart = !hasRightCrc && field.name !== 'crc'
+  const wrongCrc = isCrcApart
+    ? findWrongCrc(bytes, { start, end: start + end }, batch, start + ranges.crc.start)
+    : undefined
   const cost = penalty + (width === 0 ? BATCH_FIELD_COSTS.missing : BATCH_FIELD_COSTS.width)
-  return { end: start + end, changes, wrong, inserted: batch.subarray(field.start, field.end), penalty, cost }
+  return { end: start + end, changes, wrongCrc, wrong, inserted: batch.subarray(field.start, field.end), penalty, cost }
 }
 
 /** Undefined if the magic is not 2, or if a value is too large for its field. */

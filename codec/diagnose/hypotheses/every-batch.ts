@@ -4,14 +4,17 @@
  */
 import { byOffset, growthOf, type Splice } from '../../bytes/byte-arrays.ts'
 import { crc32c } from '../../bytes/crc32c.ts'
+import { hexDigits } from '../../bytes/hex.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import type { Range } from '../../bytes/range.ts'
 import { uvarintBytes } from '../../bytes/varint.ts'
 import { writtenAt } from '../../bytes/written-length.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { BATCH_OFFSETS } from '../../records/batch-header.ts'
+import { findCrcCause, hasMask } from '../../records/crc-problem.ts'
 import { MIN_RECORD_BYTES } from '../../records/read-records.ts'
 import { BATCH_HEADER, CRC_START, LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
+import type { Cause } from '../diagnosis.ts'
 import { int32Bytes } from './change-bytes.ts'
 
 /** Where a batch begins, and where its length says that it ends. */
@@ -25,6 +28,13 @@ export interface BatchFix {
   /** Where the batch really ends. */
   readonly end: number
   readonly changes: readonly Splice[]
+  /** Set if the changes replace a checksum that is wrong by itself. */
+  readonly wrongCrc?: WrongCrc | undefined
+}
+
+interface WrongCrc {
+  readonly offset: number
+  readonly facts: Cause['facts']
 }
 
 interface RecordSet extends Range {
@@ -54,7 +64,7 @@ function* listRecordSets(layout: Layout): Iterable<RecordSet> {
 export function fixEveryBatch<T extends BatchFix>(
   layout: Layout,
   fix: (site: BatchSite) => T | undefined,
-): { fixes: (T & { readonly site: BatchSite })[]; changes: Splice[] } {
+): { fixes: (T & { readonly site: BatchSite })[]; changes: Splice[]; checksum: Cause | undefined } {
   const fixes: (T & { site: BatchSite })[] = []
   const changes: Splice[] = []
   for (const set of listRecordSets(layout)) {
@@ -73,7 +83,36 @@ export function fixEveryBatch<T extends BatchFix>(
     }
     if (growth !== 0 && set.lead !== undefined) changes.push(growLength(layout, set.lead, growth))
   }
-  return { fixes, changes: changes.sort(byOffset) }
+  return { fixes, changes: changes.sort(byOffset), checksum: toChecksumCause(fixes) }
+}
+
+function toChecksumCause(fixes: readonly (BatchFix & { readonly site: BatchSite })[]): Cause | undefined {
+  const wrong = fixes.filter(({ wrongCrc }) => wrongCrc)
+  if (!wrong[0]) return undefined
+  const { offset, facts } = wrong[0].wrongCrc!
+  const at = { offset, end: offset + 4, path: `${wrong[0].site.path()}.crc` }
+  return { code: 'crc', at, facts: { ...facts, places: wrong.length } }
+}
+
+/**
+ * A checksum is a mistake of its own if it fits neither the batch as it was sent nor the `fixed` one. It is written at `offset`,
+ * and reads as `stored`. Masking explains one that no known mistake gives.
+ */
+export function findWrongCrc(
+  bytes: Uint8Array,
+  { start, end }: Range,
+  fixed: Uint8Array,
+  offset = start + BATCH_OFFSETS.crc,
+  stored = int32At(bytes, offset) >>> 0,
+): WrongCrc | undefined {
+  const computed = int32At(fixed, BATCH_OFFSETS.crc) >>> 0
+  if (stored === computed || stored === crc32c(bytes, offset + 4, end)) return undefined
+  const sent = bytes.subarray(start, end)
+  const causes = [findCrcCause(sent, offset - start, stored), findCrcCause(fixed, BATCH_OFFSETS.crc, stored)]
+  const cause = causes.find((one) => one !== 'changed-after')
+  if (!cause && hasMask(sent)) return undefined
+  const [storedHex, computedHex] = [stored, computed].map((crc) => `0x${hexDigits(crc, 8)}`)
+  return { offset, facts: { stored: storedHex!, computed: computedHex!, cause: cause ?? 'changed-after' } }
 }
 
 function growLength(layout: Layout, row: number, growth: number): Splice {

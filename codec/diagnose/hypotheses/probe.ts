@@ -25,6 +25,8 @@ export interface FixAttempt {
   readonly at: { readonly offset: number; readonly end: number; readonly path: string | (() => string) }
   readonly facts?: ExplanationDetails
   readonly also?: readonly Cause[]
+  /** A wrong checksum that the changes replace. It is one more mistake, but says nothing for or against this one. */
+  readonly checksum?: Cause | undefined
   /** How unlikely its mistakes are, if `code` alone does not say it. */
   readonly cost?: number
   /** The points of values that the fix inserts, which are no evidence for it. */

@@ -166,7 +166,7 @@ describe('records in which a writer put numbers into another form', () => {
     ])
     const { rootCause, explanations } = diagnose(broken)
     expect(formatRootCause(rootCause!, explanations[0])).toMatch(
-      /records\[0\]\.keyLength at 0x0041 is 4, written as an unsigned varint, .* Write 08 .* affects keyLength, valueLength/,
+      /records\[0\]\.keyLength at 0x0041 is 4, written as an unsigned varint, .* Write 0x08 .* affects keyLength, valueLength/,
     )
   })
 

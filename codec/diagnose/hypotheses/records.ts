@@ -17,6 +17,7 @@ import {
   type BatchFix,
   type BatchSite,
   codecIdAt,
+  findWrongCrc,
   fixEveryBatch,
   isWholeBatch,
   skipRecords,
@@ -33,13 +34,19 @@ const startOfProblems = (probe: Probe): number =>
 export function* littleEndianBatches(probe: Probe): Iterable<FixAttempt> {
   const { bytes, layout } = probe
   if (layout.problems.length === 0) return
-  const { changes } = fixEveryBatch(layout, (site) => {
+  const { changes, checksum } = fixEveryBatch(layout, (site) => {
     const { start } = site
     const end = start + LOG_OVERHEAD + writtenAt(bytes, start + BATCH_OFFSETS.length, 'int32le')!.value
     if (isWholeBatch(bytes, site) || !isWholeBatch(bytes, { ...site, end })) return undefined
     const batch = bytes.slice(start, end)
     for (const field of BATCH_FIELDS) batch.subarray(field.start, field.end).reverse()
-    return { end, changes: [{ start, end: start + BATCH_HEADER, bytes: withCrc(batch).subarray(0, BATCH_HEADER) }] }
+    const stored = int32At(batch, BATCH_OFFSETS.crc) >>> 0
+    const header = withCrc(batch).subarray(0, BATCH_HEADER)
+    // The checksum can be in either byte order.
+    const wrongCrc =
+      findWrongCrc(bytes, { start, end }, batch) &&
+      findWrongCrc(bytes, { start, end }, batch, start + BATCH_OFFSETS.crc, stored)
+    return { end, changes: [{ start, end: start + BATCH_HEADER, bytes: header }], wrongCrc }
   })
   if (!changes[0]) return
   const { start: offset, end } = changes[0]
@@ -47,6 +54,7 @@ export function* littleEndianBatches(probe: Probe): Iterable<FixAttempt> {
     code: 'little-endian-everywhere',
     spec: resolvedSpec(probe),
     changes,
+    checksum,
     cost: LITTLE_ENDIAN_BATCH_COST,
     at: { offset, end, path: () => pathAt(probe, offset) },
   }
@@ -134,7 +142,7 @@ function batchOfProblem({ layout, bytes }: Probe, problem: Problem): number {
 export function* wrongRecordCount(probe: Probe): Iterable<FixAttempt> {
   const { layout, bytes } = probe
   if (!layout.problems.some(({ code }) => code === 'record-count')) return
-  const { fixes, changes } = fixEveryBatch(layout, (site) => recount(bytes, site))
+  const { fixes, changes, checksum } = fixEveryBatch(layout, (site) => recount(bytes, site))
   if (!fixes[0]) return
   const { site, facts } = fixes[0]
   const offset = site.start + BATCH_OFFSETS.recordCount
@@ -142,6 +150,7 @@ export function* wrongRecordCount(probe: Probe): Iterable<FixAttempt> {
     code: 'record-count',
     spec: resolvedSpec(probe),
     changes,
+    checksum,
     at: { offset, end: offset + 4, path: `${site.path()}.recordCount` },
     facts: { ...facts, places: fixes.length },
   }
@@ -162,7 +171,12 @@ function recount(bytes: Uint8Array, site: BatchSite): (BatchFix & Pick<FixAttemp
   const changes = [crc, lastOffsetDelta, recordCount]
     .map((at) => writeInt32(start + at, int32At(batch, at)))
     .filter((change) => isEffective(bytes, change))
-  return { end, changes, facts: { stated, present, lastDelta, lastOffsetDeltaToo: follows ? 'yes' : 'no' } }
+  return {
+    end,
+    changes,
+    wrongCrc: findWrongCrc(bytes, site, batch),
+    facts: { stated, present, lastDelta, lastOffsetDeltaToo: follows ? 'yes' : 'no' },
+  }
 }
 
 function fixChecksum(bytes: Uint8Array, { start, end, limit }: BatchSite): BatchFix | undefined {

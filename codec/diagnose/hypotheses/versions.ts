@@ -1,15 +1,17 @@
 /**
  * Hypotheses: the bytes are another version of the same API, or its other side; a metadata record has a wrong frame
- * version.
+ * version; a refusal has the wrong layout.
  */
-import type { Splice } from '../../bytes/byte-arrays.ts'
+import { concat, type Splice } from '../../bytes/byte-arrays.ts'
 import { ERROR } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { messageOf, planHeader } from '../../frame/header.ts'
+import { isRefusalInLaterLayout } from '../../frame/response-spec.ts'
 import { encodeBody } from '../../message/encode.ts'
 import { plainSample } from '../../message/sample.ts'
+import { fieldAt } from '../../rules/response/check-response.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
-import { int16Bytes } from './change-bytes.ts'
+import { int16Bytes, int32Bytes } from './change-bytes.ts'
 import type { FixAttempt, Probe } from './probe.ts'
 import { type FrameSpec, hasHeader, isFrame, usualHeaderVersion } from '../../frame/frame-spec.ts'
 import { resolvedSpec } from './header.ts'
@@ -92,6 +94,29 @@ function changeHeaderTags({ bytes, bodyStart }: Probe, stated: FrameSpec, other:
 
 const startsWithUnsupported = (probe: Probe, body: number): boolean =>
   body >= 0 && body + 2 <= probe.bytes.length && probe.int16(body) === ERROR.UNSUPPORTED_VERSION
+
+/** A client decodes the refusal of ApiVersions as v0, whatever version it has asked for (KIP-511). */
+export function* refusalInLaterLayout(probe: Probe): Iterable<FixAttempt> {
+  const { layout } = probe
+  if (!isRefusalInLaterLayout(layout)) return
+  const body = fieldAt(layout, 'body')
+  const spec = resolvedSpec(probe)
+  const ranges = body
+    .get('ApiKeys')
+    .elements.flatMap((api) => RANGE_FIELDS.map((name) => int16Bytes(api.get(name).number)))
+  const start = layout.end(body.get('ErrorCode').row)
+  const bytes = concat([int32Bytes(ranges.length / RANGE_FIELDS.length), ...ranges])
+  yield {
+    code: 'error-35-layout',
+    spec,
+    fixedSpec: { ...spec, version: 0, headerVersion: undefined },
+    changes: [{ start, end: layout.end(body.row), bytes }],
+    at: { offset: layout.start(body.row), end: start, path: 'body.ErrorCode' },
+    facts: { version: body.version },
+  }
+}
+
+const RANGE_FIELDS = ['ApiKey', 'MinVersion', 'MaxVersion']
 
 /** The body of a refused request stops after its error code. */
 export function* onlyErrorCode(probe: Probe): Iterable<FixAttempt> {

@@ -10,7 +10,7 @@ import { startsValidRecords } from '../../records/valid-records.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { BATCH_HYPOTHESES } from '../cause/try-attempts.ts'
 import { surplusBytes, wrongSize } from '../hypotheses/size.ts'
-import { misplacedThrottleTime } from '../hypotheses/throttle-time.ts'
+import { wrongFieldOrder } from '../hypotheses/field-order.ts'
 import { Meter } from '../meter.ts'
 import { netScore, searchRepairs } from '../repair/search.ts'
 import { byRank, priorOf, rankOf } from './candidate-scores.ts'
@@ -94,7 +94,7 @@ const hasSoundFields = ({ clean, nearly }: Candidate): boolean => clean || nearl
 const MIN_BROKEN_SCORE = -36
 const LAYOUTS = ['size+header+body', 'header+body', 'body'] as const
 /** The mistakes that are not in the encoding of a field. */
-const OTHER_MISTAKES = [wrongSize, misplacedThrottleTime, surplusBytes, ...BATCH_HYPOTHESES]
+const OTHER_MISTAKES = [wrongSize, wrongFieldOrder, surplusBytes, ...BATCH_HYPOTHESES]
 
 /** The layout of the named message that one mistake explains best. Its values may be odd, as those of tests are. */
 function readAsBroken(bytes: Uint8Array, { apiKey, side, version }: ApiHint, chosen: Chosen): Candidate | undefined {

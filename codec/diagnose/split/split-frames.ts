@@ -1,5 +1,5 @@
 /** Splits bytes into frames by the sizes before them, where each size leads to the next. */
-import { MAX_SIZE_ERROR } from '../../input/whole-frames.ts'
+import { areFrames, beginWithRequest, MAX_SIZE_ERROR } from '../../input/whole-frames.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { isBroken, MAX_FRAME_BYTES } from '../../layout/problem.ts'
 import { decodePlain } from '../../frame/decode.ts'
@@ -103,11 +103,26 @@ function followSizes(bytes: Uint8Array): SplitPiece[] {
   return pieces
 }
 
-/** Whether a frame is a request, and all bytes after it are its response without a size. */
+/** Whether a frame is a request, and all bytes after it are its response without a size. A broken one shows by its id. */
 function precedesUnsizedResponse(bytes: Uint8Array, start: number, end: number): boolean {
-  const asked = bytes.length - end <= MAX_COMPARED_BYTES ? askedBy(bytes.subarray(start, end)) : undefined
-  return asked !== undefined && findUnsizedLayout(bytes.subarray(end), asked) !== undefined
+  const rest = bytes.subarray(end)
+  const hasId = startsWithId(rest, int32At(bytes, start + 8))
+  const asked = hasId || rest.length <= MAX_COMPARED_BYTES ? askedBy(bytes.subarray(start, end)) : undefined
+  if (!asked) return false
+  if (hasId && !isHandshake(bytes, { start, end, sized: true }) && !startsWithSize(rest, asked.id)) return true
+  return rest.length <= MAX_COMPARED_BYTES && findUnsizedLayout(rest, asked) !== undefined
 }
+
+/** Whether the first number is a size, although it equals `id`: it leads to other frames, or is that of a request. */
+function startsWithSize(bytes: Uint8Array, id: number): boolean {
+  if (areFrames(bytes) || beginWithRequest(bytes)) return true
+  const next = bytes.subarray(4 + Math.max(0, id))
+  return startsFrame(next, 0) && (int32At(next, 4) === id || requestAt(next, 4)?.hasClientId === true)
+}
+
+/** Whether a correlation id is at byte 0, and not at byte 4, where it would follow a size. */
+const startsWithId = (bytes: Uint8Array, id: number | undefined): boolean =>
+  bytes.length >= 4 && id === int32At(bytes, 0) && id !== int32At(bytes, 4)
 
 /** No size begins with a line break: it would exceed the largest frame. */
 function countNewlineAfter(bytes: Uint8Array, end: number): number {
@@ -175,7 +190,7 @@ function lacksSize(
     return false
   const first = bytes.subarray(0, pieces[0]!.end)
   const id = previousRequest && requestAt(previousRequest, 4) ? int32At(previousRequest, 8) : undefined
-  if (id === int32At(bytes, 0) && id !== int32At(bytes, 4)) return true
+  if (startsWithId(bytes, id)) return true
   const spec = knownSpec(first, chosen, previousRequest)
   const isChain = pieces.at(-1)!.end === bytes.length
   const rest = bytes.subarray(first.length)

@@ -1,6 +1,7 @@
 /** Puts a remark into words. */
 import { hexDigits } from '../../bytes/hex.ts'
 import { formatCount, formatExactDuration } from '../../bytes/quantities.ts'
+import { describeOffsetDelta, describeOffsetEffect, OFFSET_DELTA_REMEDY } from '../../rules/offset-deltas.ts'
 import type { Remark, RemarkCode } from '../diagnosis.ts'
 
 const SENTENCES: Record<RemarkCode, string> = {
@@ -25,13 +26,20 @@ const SENTENCES: Record<RemarkCode, string> = {
     "a record is $ later than the batch's maxTimestamp. Check that each timestampDelta is in milliseconds since baseTimestamp. If they are, correct maxTimestamp",
   'no-max-timestamp':
     "maxTimestamp is not set, although the records have timestamps. Apache Kafka's brokers set it when they append a produced batch, but other implementations may rely on it",
+  'wrong-offset-deltas': OFFSET_DELTA_REMEDY,
 }
 
-function describeRemark({ code, expected, late }: Remark): string {
+const countBatches = (batches: number): string =>
+  batches > 1 ? ` This occurs in ${formatCount(batches, 'batch', 'batches')}.` : ''
+
+function describeRemark({ code, expected, late, misnumbered }: Remark): string {
+  if (misnumbered) {
+    const { first, batches } = misnumbered
+    return `${describeOffsetDelta(first)}.${countBatches(batches)} ${describeOffsetEffect(first)}. ${SENTENCES[code]}.`
+  }
   if (!late) return `${SENTENCES[code]}${expected === undefined ? '' : `. It should be ${expected}`}.`
   const latest = expected === undefined ? '' : ` The latest record has ${expected}.`
-  const places = late.batches > 1 ? ` This occurs in ${formatCount(late.batches, 'batch', 'batches')}.` : ''
-  return `${SENTENCES[code].replace('$', formatExactDuration(BigInt(late.by))!)}.${latest}${places}`
+  return `${SENTENCES[code].replace('$', formatExactDuration(BigInt(late.by))!)}.${latest}${countBatches(late.batches)}`
 }
 
 /** One sentence or two with the offset and the path. */

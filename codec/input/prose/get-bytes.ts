@@ -44,10 +44,23 @@ const ANY_CLIENT: WayToBytes = {
   anchor: 'any-client',
 }
 
-export const wayToBytes = (client: KafkaClient | null | undefined): WayToBytes => (client ? WAYS[client] : ANY_CLIENT)
+const BROKER_FILES: WayToBytes = {
+  advice:
+    'The bytes are in the broker’s files. Open the partition’s directory: drop it on the site, or give it to the CLI',
+  command: 'wirescope summary LOG_DIR/TOPIC-PARTITION',
+  anchor: 'a-brokers-files',
+}
+
+/** The errors that a text has, as far as they decide where its bytes are. */
+type TextErrors = readonly { readonly condition: string | null }[]
+
+export function wayToBytes(client: KafkaClient | null | undefined, errors: TextErrors = []): WayToBytes {
+  if (errors.some(({ condition }) => condition === 'damaged-log')) return BROKER_FILES
+  return client ? WAYS[client] : ANY_CLIENT
+}
 
 /** For a terminal, or for a message that is plain text. It has no full stop. */
-export function formatWayToBytes(client: KafkaClient | null | undefined): string {
-  const { advice, command, anchor } = wayToBytes(client)
+export function formatWayToBytes(client: KafkaClient | null | undefined, errors?: TextErrors): string {
+  const { advice, command, anchor } = wayToBytes(client, errors)
   return `${advice.replaceAll('`', '')}: "${command}". For other ways to get the bytes, such as "wirescope tap", see docs/${GET_BYTES_PAGE}.md#${anchor}`
 }

@@ -3,6 +3,7 @@ import { sameBytes } from '../../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../../bytes/hex.ts'
 import { utf8Decode } from '../../../bytes/utf8.ts'
 import { quotedText } from '../../../bytes/visible-text.ts'
+import { API } from '../../../catalog/api-keys.ts'
 import { decodeListedFrame } from '../../../conversation/message-body.ts'
 import { hashOf } from '../../../conversation/names.ts'
 import type { FrameIndex } from '../../../conversation/units.ts'
@@ -89,6 +90,7 @@ export const keyInTwoPartitions: FindingRule = ({ model, notes, report }) => {
   }
   return {
     batch(frame, batch) {
+      if (frame.apiKey !== API.Produce) return
       const {
         records,
         set: { topic, partition },

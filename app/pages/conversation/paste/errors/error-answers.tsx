@@ -120,7 +120,8 @@ interface AnswerProps {
   readonly hasFrames: boolean
 }
 
-function Answer({ answer: { name, code, meaning, causes, place, story }, client, hasFrames }: AnswerProps) {
+function Answer({ answer, client, hasFrames }: AnswerProps) {
+  const { name, code, meaning, causes, place, story } = answer
   return (
     <div className="error-body">
       <div>
@@ -137,7 +138,7 @@ function Answer({ answer: { name, code, meaning, causes, place, story }, client,
         {!hasFrames && (
           <>
             <h3>To see what really happened, get the bytes</h3>
-            <WayToBytes client={client} />
+            <WayToBytes client={client} answer={answer} />
           </>
         )}
       </div>
