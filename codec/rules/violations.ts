@@ -97,8 +97,12 @@ function buildPlan(api: string, version: number, rules: readonly BrokerRule[]): 
   return root
 }
 
-/** The first field that breaks each rule, in the order of `BROKER_RULES`. */
-export function checkFields(layout: Layout, decompressed: readonly Layout[] = []): Map<BrokerRule, Field> {
+/** The first field that breaks each rule, in the order of `BROKER_RULES`. `onBreach` gets every such field. */
+export function checkFields(
+  layout: Layout,
+  decompressed: readonly Layout[] = [],
+  onBreach?: (rule: BrokerRule, field: Field) => void,
+): Map<BrokerRule, Field> {
   const found = new Map<BrokerRule, Field>()
   const { schema, version = 0, readAs = version } = layout.subject
   const api = schema?.type === 'request' ? getApi(schema.apiKey ?? -1) : undefined
@@ -123,6 +127,7 @@ export function checkFields(layout: Layout, decompressed: readonly Layout[] = []
     for (current of rules) {
       if (!current.isBroken(field, isRepeated, decompressed)) continue
       if (!found.has(current)) found.set(current, field)
+      onBreach?.(current, field)
       break
     }
     for (const step of next)

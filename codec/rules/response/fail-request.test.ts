@@ -17,10 +17,12 @@ import {
   type StructValue,
   valueOf,
 } from '../../index.ts'
+import { encodeBatch } from '../../records/encode.ts'
 import type { ResolvedField, ResolvedStruct, Value } from '../../schema/types.ts'
 import { failedExample } from '../../testdata/failed-example.ts'
 import { runs } from '../../testdata/runs.ts'
 import { checkResponse } from './check-response.ts'
+import type { FailedResponse } from './fail-request.ts'
 
 function decode(name: string, version: number) {
   const api = getApi(name)!
@@ -105,7 +107,9 @@ function drawStruct({ fields }: ResolvedStruct, draws: Draws, depth = 0): Struct
     if (type.kind === 'string') return `n${id}`
     if (type.kind === 'uuid') return `${id}`.padStart(21, 'A') + 'A'
     if (type.kind === 'int64') return BigInt(draws.number())
-    return type.kind.includes('int') ? draws.number() % (type.kind === 'int8' ? 100 : 30_000) : undefined
+    // An ACL with the code 0 gets no response.
+    if (type.kind === 'int8') return 1 + (draws.number() % 99)
+    return type.kind.includes('int') ? draws.number() % 30_000 : undefined
   }
   const valueFor = (field: ResolvedField) => (field.nullable && draws.isNull() ? null : draw(field.type))
   return Object.fromEntries(fields.map((field) => [field.key, valueFor(field)])) as StructValue
@@ -120,7 +124,7 @@ const drawRequest = (api: ApiInfo, version: number, draws: Draws): Layout =>
 
 function expectMatch(request: Layout, response: Layout, label: string): void {
   expect(response.problems, label).toEqual([])
-  const mismatches = checkResponse(response, request).filter((one) => one.request?.path !== 'body.Acks')
+  const mismatches = checkResponse(response, request)
   expect(mismatches, label).toEqual([])
 }
 
@@ -131,7 +135,7 @@ test('any request, with nulls, repeats and empty arrays, gets a response that br
     for (const { api, version } of VERSIONS) {
       const request = drawRequest(api, version, { number, count: number, isNull: () => number() === 0 })
       const response = respond(request)
-      if (typeof response === 'string') expect(response).toBe('nothing-fails')
+      if (typeof response === 'string') expect(response).not.toBe('unreadable')
       else expectMatch(request, response, `${api.name} v${version}`)
     }
   })
@@ -148,7 +152,9 @@ test.each([1, 3, 500])('a request with %i elements in its arrays gets a result f
     const array = /^(body\.\w+)\[/.exec(failedExample(api, version).path)?.[1]
     // Log directories are the broker's own, and users come from two arrays.
     const expected = { DescribeLogDirs: 1, AlterUserScramCredentials: 2 * count }[api.name] ?? count
-    if (array) expect(response.value(response.row(array)), label).toBe(expected)
+    // Such numbers are no fetch session and no group, which fails the whole request.
+    const failsAsWhole = (failRequest(request) as FailedResponse).path === 'body.ErrorCode'
+    if (array && !failsAsWhole) expect(response.value(response.row(array)), label).toBe(expected)
   }
 })
 
@@ -173,14 +179,52 @@ test('a request without elements fails as a whole if it can, and else not at all
   expect(bodyFor('Fetch', 12, { sessionId: 5, sessionEpoch: 2, topics: [] })).toMatchObject({ errorCode: 70 })
   expect(bodyFor('Fetch', 12, { topics: [] })).toBe('nothing-fails')
   expect(bodyFor('Metadata', 12, { topics: null })).toBe('nothing-fails')
-  expect(bodyFor('Produce', 9, { topicData: [{ name: 'a', partitionData: [] }] })).toBe('nothing-fails')
+  expect(bodyFor('Produce', 9, { acks: 1, topicData: [{ name: 'a', partitionData: [] }] })).toBe('nothing-fails')
 })
 
-test('Acks 0 is no obstacle, but a request that does not decode is', () => {
-  const topicData = [{ name: 'a', partitionData: [{ index: 4 }] }]
-  expect(bodyFor('Produce', 9, { acks: 0, topicData })).toMatchObject({
-    responses: [{ name: 'a', partitionResponses: [{ index: 4, baseOffset: -1n }] }],
+test.each([1, 3, 500])('the predicted error goes to those of %i topics that break its rule', (count) => {
+  const isBroken = (i: number): boolean => i === count - 1 || i % 5 === 1
+  const topics = Array.from({ length: count }, (_, i) => ({
+    name: `topic-${i}`,
+    numPartitions: 1,
+    replicationFactor: 1,
+    configs: [{ name: 'retention.ms', value: isBroken(i) ? null : '5' }],
+  }))
+  const request = requestOf(getApi('CreateTopics')!, 7, { topics })
+  expect(failRequest(request)).toMatchObject({
+    name: 'INVALID_CONFIG',
+    path: `body.Topics[${Math.min(1, count - 1)}].ErrorCode`,
   })
+  expect(bodyFor('CreateTopics', 7, { topics })).toMatchObject({
+    topics: topics.map((_, i) => ({ errorCode: isBroken(i) ? 40 : 36 })),
+  })
+})
+
+test('a mistake outside the elements fails all of them, and broken records their partition', () => {
+  const records = encodeBatch({ records: [{ key: null, value: Uint8Array.of(1) }] })
+  const produce = (acks: number, second: Uint8Array) =>
+    bodyFor('Produce', 9, {
+      acks,
+      topicData: [{ name: 'a', partitionData: [records, second].map((own, index) => ({ index, records: own })) }],
+    })
+  const withCodes = (...codes: number[]) => ({
+    responses: [{ partitionResponses: codes.map((errorCode) => ({ errorCode })) }],
+  })
+  expect(produce(2, records)).toMatchObject(withCodes(21, 21))
+  expect(produce(1, records.with(-2, 9))).toMatchObject(withCodes(10, 2))
+})
+
+test('a version gets the code that its brokers send', () => {
+  expect([0, 1, 2].map((version) => decode('EndTxn', version).name)).toEqual([
+    'INVALID_PRODUCER_EPOCH',
+    'INVALID_PRODUCER_EPOCH',
+    'PRODUCER_FENCED',
+  ])
+})
+
+test('there is no error without a response, or for a request that does not decode', () => {
+  const topicData = [{ name: 'a', partitionData: [{ index: 4, records: null }] }]
+  expect([0, 1].map((acks) => bodyFor('Produce', 9, { acks, topicData }))).toEqual(['no-acks', 'no-response'])
   const truncated = exampleFrame(getApi('Heartbeat')!, 'request', 4).subarray(0, -3)
   expect(failRequest(decodeFrame(truncated, { side: 'request' }))).toBe('unreadable')
 })

@@ -1,10 +1,11 @@
 /**
- * The response to a request that fails: a typical error code, the request's correlation id and subjects, and no results.
- * It is the mirror rule in reverse. What only a broker knows, such as the list of brokers, comes from the example.
+ * The response to a request that fails: an error code, the request's correlation id and subjects, and no results. The error
+ * is the one that the verdict predicts, or else a typical one. It is the mirror rule in reverse. What only a broker knows, such as the list of brokers, comes from the example.
  */
-import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
+import { API, apiName } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { apiHelp } from '../../catalog/help.ts'
+import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import { sampleValue } from '../../edit/samples.ts'
 import { encodeFrame } from '../../frame/encode-frame.ts'
 import { messageOf } from '../../frame/header.ts'
@@ -16,6 +17,7 @@ import type { ResolvedField, ResolvedStruct, StructValue, Value } from '../../sc
 import type { Field } from '../field.ts'
 import { exists } from './breach.ts'
 import { fieldAt, isReadable } from './check-response.ts'
+import { findFirst, PredictedErrors } from './predicted-errors.ts'
 import { describeArray, identify, isSet, keyOf, listSubjectArrays } from './subjects.ts'
 
 /** The error is the first of the API's help, unless that one fits only some versions or another request. */
@@ -26,11 +28,22 @@ const OTHER_ERRORS: Readonly<Record<string, string>> = {
   DescribeCluster: 'CLUSTER_AUTHORIZATION_FAILED',
 }
 
+/** What brokers send in place of the typical error before this version, which does not know that error or its cause. */
+const OLDER_ERRORS: Readonly<Record<string, readonly [before: number, error: string]>> = {
+  // KIP-588
+  EndTxn: [2, 'INVALID_PRODUCER_EPOCH'],
+  // KIP-841
+  AlterPartition: [2, 'OPERATION_NOT_ATTEMPTED'],
+  // These name no member and no generation.
+  OffsetCommit: [1, 'GROUP_AUTHORIZATION_FAILED'],
+  TxnOffsetCommit: [3, 'GROUP_AUTHORIZATION_FAILED'],
+}
+
 /**
  * APIs that have a code for the whole response, but report their typical error for each partition, topic or member.
  * A request that lists none of these gets the error that is named here.
  */
-const FAILS_BY_ELEMENT: Readonly<Record<string, keyof typeof ERROR>> = {
+const FAILS_BY_ELEMENT: Readonly<Record<string, string>> = {
   AddPartitionsToTxn: 'CLUSTER_AUTHORIZATION_FAILED',
   AlterPartition: 'CLUSTER_AUTHORIZATION_FAILED',
   AlterPartitionReassignments: 'CLUSTER_AUTHORIZATION_FAILED',
@@ -69,13 +82,16 @@ const SYNONYMS: readonly (readonly string[])[] = [TOPIC_NAME_FIELDS, PARTITION_F
 
 export interface FailedResponse {
   readonly bytes: Uint8Array
-  /** The path of the first field that has an error code, and the name of that error. */
+  /** The path of the first field that has the predicted error or else any error code, and the name of that error. */
   readonly path: string
   readonly name: string
 }
 
-/** Why a request gets no error: it does not decode, or it lists nothing that has an error code. */
-export type NoFailure = 'unreadable' | 'nothing-fails'
+/**
+ * Why a request gets no error: it does not decode, it lists nothing that has an error code, it is a Produce with Acks 0, or
+ * its verdict is that brokers close the connection or stay silent.
+ */
+export type NoFailure = 'unreadable' | 'nothing-fails' | 'no-acks' | 'no-response'
 
 /** A struct of the response that is being built. */
 interface Part {
@@ -86,42 +102,58 @@ interface Part {
   readonly path: string
 }
 
-interface NamedError {
-  readonly name: string
-  readonly code: number
-}
-
-const errorNamed = (name: keyof typeof ERROR): NamedError => ({ name, code: ERROR[name] })
-
-/** One attempt to build the body: its error, and where that has been written. */
+/** One attempt to build the body: its errors, and where they have been written. */
 interface Attempt {
   readonly api: string
-  readonly error: NamedError
-  readonly failures: Omit<FailedResponse, 'bytes'>[]
+  /** For the parts without a prediction. */
+  readonly error: string
+  readonly predicted: PredictedErrors
+  readonly failures: (Omit<FailedResponse, 'bytes'> & { readonly rank: number })[]
 }
 
-export function failRequest(request: Layout): FailedResponse | NoFailure {
+function findTypicalError(apiKey: number, version: number): string {
+  const [before = 0, older] = OLDER_ERRORS[apiName(apiKey)] ?? []
+  return version < before ? older! : (OTHER_ERRORS[apiName(apiKey)] ?? apiHelp(apiKey).errors[0]!.name)
+}
+
+/** `decompressed` are the layouts of the request's compressed batches, as far as they are open. */
+export function failRequest(request: Layout, decompressed: readonly Layout[] = []): FailedResponse | NoFailure {
   const { apiKey, version } = request.subject
   const asked = fieldAt(request, 'body')
-  if (apiKey === undefined || version === undefined || !isReadable(asked)) return 'unreadable'
+  if (apiKey === undefined || version === undefined) return 'unreadable'
+  const predicted = new PredictedErrors(request, decompressed)
+  // Brokers read a request with broken records, and reject those.
+  const isRead = isReadable(asked) || predicted.reaction?.error !== undefined
+  if (!isRead) return 'unreadable'
+  if (asked.get('Acks').number === 0) return 'no-acks'
+  if (predicted.reaction && predicted.reaction.kind !== 'error') return 'no-response'
   const api = apiName(apiKey)
   const schema = messageOf(getApi(apiKey)!, 'response')
   const example = sampleValue(schema, version, 'example') as StructValue
   const whole: Part = { struct: resolveMessage(schema, version), example, asked: [asked], path: 'body' }
-  const { errors } = apiHelp(apiKey)
-  const typical = errors.find(({ name }) => name === OTHER_ERRORS[api]) ?? errors[0]!
+  const attempt: Attempt = { api, error: findTypicalError(apiKey, version), predicted, failures: [] }
+  const { failures } = attempt
   const wholeError = FAILS_BY_ELEMENT[api]
-  const failures: Attempt['failures'] = []
 
-  let body = (wholeError ? failElements : fail)(whole, { api, error: typical, failures })
+  const failsByElement = wholeError !== undefined && !predicted.findOutsideElements(asked.row)
+  let body = (failsByElement ? failElements : fail)(whole, attempt)
   // Only a fetch session can fail as a whole.
   const canFailAsWhole = apiKey !== API.Fetch || isInSession(asked)
-  if (failures.length === 0 && wholeError && canFailAsWhole)
-    body = fail(whole, { api, error: errorNamed(wholeError), failures })
-  if (failures.length === 0) return 'nothing-fails'
+  if (failures.length === 0 && wholeError && canFailAsWhole) body = fail(whole, { ...attempt, error: wholeError })
+  // The mistake can be in a part of the request that the response does not repeat.
+  const error = predicted.reaction?.error
+  if (error !== undefined && !failures.some(({ name }) => name === error)) {
+    failures.length = 0
+    body = fail(whole, { ...attempt, error })
+  }
+  const first = findFirst(failures)
+  if (!first) return 'nothing-fails'
   const header = { correlationId: fieldAt(request, 'header.correlationId').number }
-  return { bytes: encodeFrame({ side: 'response', apiKey, version, header, body }), ...failures[0]! }
+  return { bytes: encodeFrame({ side: 'response', apiKey, version, header, body }), path: first.path, name: first.name }
 }
+
+const codeOf = (error: string): number =>
+  Number(Object.entries(MEANINGS.table('errors')!.values).find(([, { name }]) => name === error)![0])
 
 const isInSession = (body: Field): boolean => body.get('SessionEpoch').number > 0
 
@@ -144,11 +176,12 @@ const mapFields = (struct: ResolvedStruct, valueOf: (field: ResolvedField) => St
 function fail(part: Part, attempt: Attempt): StructValue {
   const errorField = findErrorField(part.struct)
   if (!errorField) return failElements(part, attempt)
-  const isUnknownId = attempt.error.code === ERROR.UNKNOWN_TOPIC_OR_PARTITION && part.asked.some(hasOnlyTopicId)
-  const { name, code } = isUnknownId ? errorNamed('UNKNOWN_TOPIC_ID') : attempt.error
-  attempt.failures.push({ path: `${part.path}.${errorField.name}`, name })
+  const isUnknownId = attempt.error === 'UNKNOWN_TOPIC_OR_PARTITION' && part.asked.some(hasOnlyTopicId)
+  const typical = { error: isUnknownId ? 'UNKNOWN_TOPIC_ID' : attempt.error, rank: Infinity }
+  const { error: name, rank } = attempt.predicted.find(part.asked) ?? typical
+  attempt.failures.push({ path: `${part.path}.${errorField.name}`, name, rank })
   return mapFields(part.struct, (field) => {
-    if (field === errorField) return code
+    if (field === errorField) return codeOf(name)
     const repeated = part.path === 'body' ? undefined : repeatedValue(field, part.asked[0])
     if (repeated !== undefined) return repeated
     return isKnownToBroker(field, part) ? part.example[field.key]! : withoutResult(field)
