@@ -27,6 +27,7 @@ import {
   type Value,
 } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
+import { describeChanges, describeDropped } from '../text/version-step.ts'
 import { say, sayUndoable } from '../ui/messages.ts'
 import type { KnownTopics } from '../workers/paste-types.ts'
 import { fixedRanges, KnownSteps, previousValue, restoredRanges } from './change-marks.ts'
@@ -273,8 +274,9 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
         lastEdit,
         isTyping: isTyped,
       })
-    if (result.dropped.length > 0)
-      retractDropped = sayUndoable(`This edit dropped ${result.dropped.join(', ')}. Undo restores the values.`)
+    const losses = describeDropped('The new content', result).map((text) => `${text} Undo restores the values.`)
+    const remarks = [...losses, ...describeChanges('new content', result)]
+    if (remarks.length > 0) retractDropped = sayUndoable(remarks.join(' '))
     if (op === 'set') onSet?.(path, before.layout)
   }
   const queue = createEditQueue()

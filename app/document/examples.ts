@@ -2,7 +2,8 @@
 import { exampleFrame, smallestFrame, type ApiInfo, type Side } from '../../codec/index.ts'
 
 /** `smallest` has zeros and empty strings; `example` has what an ordinary client and broker send. */
-export type Filling = 'smallest' | 'example'
+export const FILLINGS = ['smallest', 'example'] as const
+export type Filling = (typeof FILLINGS)[number]
 
 /** The name of each filling, for use in sentences. */
 export const FILLING_LABELS: Readonly<Record<Filling, string>> = {

@@ -38,6 +38,8 @@ export interface UndoHistory {
   restrictTo(documents: readonly Undoable[]): () => void
   /** Makes one step of all that `change` records. */
   group(change: () => void): void
+  /** Whether the next redo changes this document. */
+  isInNextRedo(document: Undoable<UndoState>): boolean
   /** Goes back one step. Returns false without a step. */
   readonly undo: () => boolean
   /** Goes forward one step again. Returns false without a step. */
@@ -131,6 +133,10 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
       }
     },
     group(change) {
+      if (grouped) {
+        change()
+        return
+      }
       const step: UndoStep = new Map()
       grouped = step
       try {
@@ -140,6 +146,7 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
       }
       if (step.size > 0) push(step)
     },
+    isInNextRedo: (document) => future[findNext(future)]?.has(document) === true,
     undo: () => go(past, future),
     redo: () => go(future, past),
   }

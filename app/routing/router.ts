@@ -31,7 +31,7 @@ import { routeOf, type Route } from './route-of.ts'
 export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', DocumentSource>>> & {
   /** How the request was sent, if the response is a broker's. */
   readonly attempt?: SendAttempt | undefined
-  /** For a comparison of two versions: the responses if `a` and `b` are requests, and the reverse. */
+  /** For a comparison of two versions: the responses if `a` and `b` are requests, and the reverse, in that order. */
   readonly otherSide?: readonly DocumentSource[]
   /** For a comparison: whether its boxes are open although it has both frames. */
   readonly showsInputs?: true

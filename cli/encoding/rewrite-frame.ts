@@ -62,13 +62,15 @@ async function convert(
   if (layout.subject.version !== frame.version) return { frame, notes: [] }
   await loadCodecs()
   const result = convertExactly(layout, version)
-  if ('lost' in result)
-    throw refusal(`it would lose ${result.lost}. Edit the output of "wirescope decode --format json"`)
-  const notes = result.added.map(
-    (field) => `${api.name} ${frame.side} v${version} also has ${field}, which gets its default.`,
-  )
+  const remedy = 'Edit the output of "wirescope decode --format json"'
+  if ('lost' in result) throw refusal(`it would lose ${result.lost}. ${remedy}`)
+  if ('unknown' in result) throw refusal(`it has no value for ${result.unknown}, which clients need. ${remedy}`)
+  const notes = result.added.map(({ field, origin }) => {
+    const value = origin === undefined ? 'gets its default' : `is derived from ${origin}`
+    return `${api.name} ${frame.side} v${version} also has ${field.name}, which ${value}.`
+  })
   const bytes = result.bytes.subarray(frame.lacksSize === true ? SIZE_BYTES : 0)
-  return { frame: { ...frame, bytes, version }, notes }
+  return { frame: { ...frame, bytes, version }, notes: [...new Set(notes)] }
 }
 
 async function setHeaderField(

@@ -14,6 +14,8 @@ import { editInside } from './edit-inside.ts'
 import { followAborts } from './follow/aborts.ts'
 import { followEdit, followRecords, hasConsequences, withListPath } from './follow/follow-edit.ts'
 import { changeRecordFormat } from './record-format.ts'
+import type { Filling } from './versions/change-version.ts'
+import type { EditReport } from './versions/nested-version.ts'
 
 /**
  * The new bytes, of the outermost layout if `layout` is of decompressed bytes. A path into a compressed batch continues
@@ -28,20 +30,22 @@ export interface EditResult {
   readonly bytes: Uint8Array
   /** The names of the values that were lost, because the edit chose a version or type that cannot hold them. */
   readonly dropped: readonly string[]
+  /** The new fields of that version that are not at their defaults. */
+  readonly filled?: readonly Filling[]
 }
 
-/** Like `applyEdit`, but also says what an edit with `follow` has dropped. */
+/** Like `applyEdit`, but also says what an edit with `follow` has dropped or made up. */
 export async function editAndReport(original: Layout, edit: Edit): Promise<EditResult> {
   if (original.origin) return editAndReport(original.origin.layout, edit)
   const layout = withRecordsAt(original, edit.path)
   if (!hasConsequences(edit)) return { bytes: await editAnywhere(layout, edit, spliceEdit), dropped: [] }
   await loadCodecsIn(layout)
-  const dropped = new Set<string>()
+  const report: EditReport = { dropped: new Set(), filled: [] }
   const listed = withListPath(layout, edit)
-  const bytes = await editAnywhere(layout, listed, (plain, own) => followEdit(plain, own, dropped))
+  const bytes = await editAnywhere(layout, listed, (plain, own) => followEdit(plain, own, report))
   const isInsideCompressed = findCompressedRecords(layout, findCompressedAncestor(layout, listed)) !== undefined
   const ordered = isInsideCompressed ? followRecords(layout, listed, bytes) : bytes
-  return { bytes: followAborts(layout, listed, ordered), dropped: [...dropped] }
+  return { bytes: followAborts(layout, listed, ordered), dropped: [...report.dropped], filled: report.filled }
 }
 
 /** Makes an edit in bytes that are not compressed. */

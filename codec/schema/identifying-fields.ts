@@ -17,3 +17,6 @@ const OTHER_FIELDS: readonly string[] = [
 
 export const isIdentifyingField = (name: string): boolean =>
   [TOPIC_NAME_FIELDS, PARTITION_FIELDS, MEMBER_FIELDS, OTHER_FIELDS].some((names) => names.includes(name))
+
+/** The fields of the body that a response without an error repeats, if its request has them. */
+export const ECHOED_FIELDS: readonly string[] = ['MemberId', 'ProtocolType', 'EndpointType', 'ProtocolName']

@@ -22,7 +22,7 @@ export function example(api: ApiInfo, side: Side, version: number, count: number
     if (isStructValue(value))
       return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, vary(one, name, i)])) as StructValue
     if (typeof value !== 'string' || value === '' || /^A+$/.test(value) || /host|protocol/i.test(key)) return value
-    return `${i}${value.slice(1)}`
+    return `${i}${value.slice(/Id$/.test(key) ? String(i).length : 1)}`
   }
   const repeat = (struct: Value, isWanted: (key: string) => boolean): StructValue => {
     const members = Object.entries(struct as StructValue).map(([key, value]) => {

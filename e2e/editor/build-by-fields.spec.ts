@@ -211,7 +211,7 @@ test.describe('versions', () => {
     await frame.type(`${metadata}.RackId`, 'east')
     await frame.expectValues(`${metadata}.`, { version: 3, GenerationId: -1, RackId: 'east' })
     await frame.type(`${metadata}.version`, '2')
-    await expect(page.getByText(/^This edit dropped RackId\./)).toBeVisible()
+    await expect(page.getByText(/^The new content cannot carry RackId\./)).toBeVisible()
     await frame.expectValues(`${metadata}.`, { version: 2, RackId: undefined })
     await page.keyboard.press('ControlOrMeta+z')
     await frame.expectValues(`${metadata}.`, { version: 3, RackId: 'east' })

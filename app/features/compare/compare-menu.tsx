@@ -1,11 +1,12 @@
 /** The "Compare with" menu of a frame, and the functions that open the compare page. */
 import { createStore, useStore } from 'zustand'
-import { changeVersion, exampleFrame, getApi, specLabel, type VersionChange } from '../../../codec/index.ts'
+import { exampleFrame, getApi, specLabel } from '../../../codec/index.ts'
 import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
 import type { MenuItem } from '../../ui/menu-content.tsx'
-import { say, warn } from '../../ui/messages.ts'
+import { say } from '../../ui/messages.ts'
 import { completeFrame, isOpenable, isWholeFrame, type WholeFrame } from '../share/open-exchange.ts'
 import { COMPARE_HREF, navigate } from '../../routing/router.ts'
+import { convertFrame, warnUnconverted } from './convert-frame.ts'
 
 /**
  * The frame that the user has marked. It outlives pages, so that frames of different captures or pastes can be
@@ -13,36 +14,21 @@ import { COMPARE_HREF, navigate } from '../../routing/router.ts'
  */
 const markStore = createStore<{ readonly marked?: DocumentSource }>()(() => ({}))
 
-/** The conversion that each document's bytes came from, which has the values that their version lacks. */
-const conversions = new WeakMap<Uint8Array, VersionChange>()
-
-/** Converts a frame to another version. If that fails, it shows a warning and returns undefined. */
-export function convertFrame(frame: WholeFrame, version: number): DocumentSource | undefined {
-  const converted = convert(frame, version)
-  if (!converted) warn(`This ${frame.spec.side} cannot be converted to v${version}. Fix its errors first.`)
-  return converted
-}
-
-function convert({ bytes, spec, formats }: WholeFrame, version: number): DocumentSource | undefined {
-  const { format, side, apiKey } = spec
-  const change = changeVersion(
-    { bytes, version: spec.version },
-    { api: getApi(apiKey)!, side, fallback: { bytes, version }, previous: conversions.get(bytes) },
-  )
-  if (!change.failed) conversions.set(change.bytes, change)
-  return change.failed ? undefined : { bytes: change.bytes, spec: { format, side, apiKey, version }, formats }
-}
-
 /** Shows a frame beside its previous version, or the first version beside the second. `partner` is its response or request. */
 export function compareVersions(frame: WholeFrame, partner?: DocumentSource): void {
   const { apiKey, version } = frame.spec
   const isFirst = version === getApi(apiKey)!.versions.lo
   const otherVersion = isFirst ? version + 1 : version - 1
-  const other = convertFrame(frame, otherVersion)
-  if (!other) return
-  const converted = partner && isWholeFrame(partner) ? convert(partner, otherVersion) : undefined
-  const otherSide = partner && converted ? [partner, converted] : []
-  navigate(COMPARE_HREF, isFirst ? { a: frame, b: other, otherSide } : { a: other, b: frame, otherSide })
+  const whole = partner && isWholeFrame(partner) ? partner : undefined
+  const [request, response] = frame.spec.side === 'request' ? [frame, whole] : [whole, frame]
+  const otherRequest = request && convertFrame(request, otherVersion)
+  const otherResponse = response && convertFrame(response, otherVersion, otherRequest?.bytes)
+  const [other, otherPartner = whole] =
+    frame === request ? [otherRequest, otherResponse] : [otherResponse, otherRequest]
+  if (!other) return warnUnconverted(frame, otherVersion)
+  const inOrder = <T,>(own: T, converted: T): [T, T] => (isFirst ? [own, converted] : [converted, own])
+  const [a, b] = inOrder(frame, other)
+  navigate(COMPARE_HREF, { a, b, otherSide: whole && otherPartner ? inOrder(whole, otherPartner) : [] })
 }
 
 /** Another frame of the page that has the same API and side. */

@@ -6,13 +6,13 @@ import { Sidebar } from '../../features/apis/sidebar.tsx'
 import type { Visit } from '../../routing/router.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import { announce } from '../../ui/messages.ts'
+import { Notice } from '../../ui/notice.tsx'
 import { PendingOverlay } from '../../ui/overlay.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import { findNotice } from './notice.ts'
 import { ExchangeProvider, useDerived, useExchange, useExchangeState, useVersion } from './exchange.ts'
 import { followVersion } from './follow-version.ts'
-import { IconButton } from '../../ui/button.tsx'
 import { beginExchange, syncUrl } from './sync-url.ts'
 import { ExchangePane, useSides } from './pane.tsx'
 import { TitleBlock } from './title-block.tsx'
@@ -21,7 +21,7 @@ import { defaultVersion } from '../../routing/route-of.ts'
 import './api-page.css'
 
 /** A notice about something that the page could not do, such as opening a truncated link. */
-function Notice() {
+function PageNotice() {
   const { store } = useExchange()
   const notice = useDerived(findNotice)
   const dismiss = (): void => store.setState(({ conversions }) => ({ dismissed: conversions, linkNotice: undefined }))
@@ -29,14 +29,7 @@ function Notice() {
   return (
     <>
       {hasSecrets && <p className="secrets-note">Not added to recent documents: it holds a password or a token.</p>}
-      <div role="alert" className={notice === null ? undefined : 'notice'}>
-        {notice !== null && (
-          <>
-            <p>{notice}</p>
-            <IconButton icon="close" label="Dismiss" onClick={dismiss} />
-          </>
-        )}
-      </div>
+      <Notice text={notice} onDismiss={dismiss} />
     </>
   )
 }
@@ -99,7 +92,7 @@ function Editor({ heading }: { readonly heading: ReactNode }) {
       <main id="main" className="api-editor" tabIndex={-1} data-page="api">
         {heading}
         <ExchangePane frames={frames} />
-        <Notice />
+        <PageNotice />
       </main>
       <InspectorSlot shown={inspected} view={view} />
     </div>

@@ -1,10 +1,29 @@
 /** Undo, Reset, the notice and the storage agree on what the editor started from, and on what a version step set aside. */
+import fc from 'fast-check'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { type ApiInfo, encodeFrame, getApi, type Side, SIDES, type StructValue } from '../../../codec/index.ts'
+import {
+  type ApiInfo,
+  encodeFrame,
+  exampleFrame,
+  failRequest,
+  getApi,
+  getMessage,
+  type Layout,
+  listApis,
+  resolveMessage,
+  sameBytes,
+  type Side,
+  SIDES,
+  type StructValue,
+} from '../../../codec/index.ts'
+import { Numbering } from '../../../codec/testdata/numbered-values.ts'
+import { runs, someApis } from '../../../codec/testdata/runs.ts'
 import { type DocumentSource, NO_FORMATS } from '../../document/source.ts'
 import type { StoredDocument } from '../../document/stored-documents.ts'
+import { convertFrame } from '../../features/compare/convert-frame.ts'
+import type { WholeFrame } from '../../features/share/open-exchange.ts'
 import { storedDocuments } from '../../features/recent/site-storage.ts'
-import { createExchange, type EditorExchange } from './exchange.ts'
+import { createExchange, type EditorExchange, mapSides } from './exchange.ts'
 import { findNotice } from './notice.ts'
 import { watchSecrets } from './stored-basis.ts'
 import { createSnapshot, restoreExchange } from './stored-exchange.ts'
@@ -177,6 +196,115 @@ describe('what a version step sets aside', () => {
   })
 })
 
+describe('law 4: there and back without an edit gives the same bytes', () => {
+  it.each([1, 3, 500])('in the editor and in Compare, with %i elements', { tags: 'slow' }, (count) => {
+    const walks = fc.array(fc.nat(), { minLength: 4, maxLength: 4 })
+    const property = fc.property(fc.noShrink(walks), (draws) => {
+      for (const api of count < 500 ? listApis() : someApis(listApis())) {
+        const [from = 0, ...others] = draws.map(
+          (draw) => api.versions.lo + (draw % (api.versions.hi - api.versions.lo + 1)),
+        )
+        const own = mapSides((side): WholeFrame => {
+          const body = new Numbering().struct(resolveMessage(getMessage(api[side]), from), count)
+          const spec = { format: 'size+header+body', side, apiKey: api.apiKey, version: from } as const
+          return { bytes: encodeFrame({ ...spec, body }), spec, formats: NO_FORMATS }
+        })
+        const exchange = createExchange(api, from, { opened: own })
+        for (const version of [...others, from]) exchange.setVersion(version)
+        for (const side of SIDES) {
+          const compared = [...others, from].reduce((frame, version) => convertFrame(frame, version)!, own[side])
+          for (const bytes of [bytesOf(exchange, side), compared.bytes])
+            expect(sameBytes(bytes, own[side].bytes), api[side]).toBe(true)
+        }
+        expect([findNotice(exchange), exchange.hasEdits()]).toEqual([null, false])
+      }
+    })
+    fc.assert(property, { numRuns: count < 500 ? runs(16) : 1 })
+  })
+})
+
+describe('a version step', () => {
+  it("gives an edited example Kafka's defaults, and makes an untouched one anew", async () => {
+    const api = getApi('Fetch')!
+    const exchange = open(api, 8)
+    await set(exchange, 'body.Topics[0].Topic', 'mine')
+    exchange.setVersion(11)
+    expect(valueAt(exchange, 'body.Topics[0].Partitions[0].CurrentLeaderEpoch')).toBe(-1)
+    expect([bytesOf(exchange, 'response'), findNotice(exchange)]).toEqual([exampleFrame(api, 'response', 11), null])
+    exchange.setVersion(13)
+    expect(findNotice(exchange)).toBe(
+      'The v13 request cannot carry Topic. Changing back restores the values. TopicId in the request is made up, so a broker will not know it.',
+    )
+  })
+
+  it('names what an edit has given up, and Undo takes that back', async () => {
+    const exchange = open(getApi('Fetch')!, 11)
+    const EPOCH = 'body.Topics[0].Partitions[0].CurrentLeaderEpoch'
+    await exchange.request.edit({ op: 'set', path: EPOCH, value: 111 })
+    exchange.setVersion(8)
+    await set(exchange, 'body.Topics[0].Topic', 'mine')
+    expect(findNotice(exchange)).not.toContain('restores')
+    exchange.setVersion(11)
+    expect(findNotice(exchange)).toContain('has lost CurrentLeaderEpoch')
+    exchange.history.undo()
+    exchange.history.undo()
+    exchange.setVersion(11)
+    expect([valueAt(exchange, EPOCH), findNotice(exchange)]).toEqual([111, null])
+  })
+
+  it('lets a response repeat its request', async () => {
+    const exchange = open(getApi('FindCoordinator')!, 3)
+    await set(exchange, 'body.Key', 'mine')
+    await exchange.response.edit({ op: 'set', path: 'body.Port', value: 1 })
+    exchange.setVersion(4)
+    const { layout } = exchange.response.store.getState()
+    expect(layout.value(layout.row('body.Coordinators[0].Key'))).toBe('mine')
+    expect(findNotice(exchange)).toBe('Key in the response repeats the request.')
+  })
+
+  it('makes an untouched Error anew, which is no sample', () => {
+    const exchange = open(getApi('EndTxn')!, 2)
+    const fail = (request: Layout) => (failRequest(request) as { bytes: Uint8Array }).bytes
+    const failShown = () => fail(exchange.request.store.getState().layout)
+    exchange.fillError(failShown(), fail)
+    exchange.setVersion(1)
+    expect([bytesOf(exchange, 'response'), exchange.isSample('response')]).toEqual([failShown(), false])
+    exchange.history.undo()
+    expect(exchange.isError()).toBe(true)
+  })
+})
+
+describe.each([undefined, MINE])('the undo of all edits after a reload (%#)', (opened) => {
+  it('says so, and can be redone after further reloads', async () => {
+    const first = open(HEARTBEAT, 4, opened)
+    await set(first, 'body.GroupInstanceId', 'i2')
+    first.setVersion(2)
+    await set(first, 'body.GroupId', 'ship')
+    let exchange = await reload(first)
+    exchange.history.undo()
+    const start = bytesOf(exchange)
+    for (let i = 0; i < 2; i++) {
+      exchange = await reload(exchange)
+      expect([bytesOf(exchange), findNotice(exchange)]).toEqual([start, expect.stringContaining('all earlier edits')])
+    }
+    exchange.history.redo()
+    expect(bytesOf(exchange)).toEqual(bytesOf(first))
+    exchange.setVersion(4)
+    expect([valueAt(exchange, 'body.GroupInstanceId'), findNotice(exchange)]).toEqual(['i2', null])
+  })
+
+  it('is forgotten with a new edit, as any undo is', async () => {
+    const first = open(HEARTBEAT, 4, opened)
+    await set(first, 'body.GroupId', 'ship')
+    const exchange = await reload(first)
+    exchange.history.undo()
+    await set(exchange, 'body.MemberId', 'new')
+    expect(bytesOf(await reload(exchange))).toEqual(bytesOf(exchange))
+    exchange.history.undo()
+    expect(findNotice(exchange)).toBeNull()
+  })
+})
+
 describe('a secret that is no longer shown', () => {
   const CONFIG = 'body.Resources[0].Configs[0]'
   const configure = (name: string): DocumentSource =>
@@ -200,6 +328,19 @@ describe('a secret that is no longer shown', () => {
     await set(exchange, `${CONFIG}.Name`, 'ssl.key.password')
     await exchange.request.edit({ op: 'remove', path: CONFIG })
     expect(storedText(exchange)).not.toContain('hunter2')
+  })
+
+  it('is not stored for a redo', () => {
+    const exchange = open(CONFIGS, 1)
+    exchange.load({
+      filling: 'example',
+      opened: undefined,
+      conversions: {},
+      version: 1,
+      request: configure('ssl.key.password'),
+    })
+    exchange.history.undo()
+    expect(createSnapshot(exchange)).toBeNull()
   })
 
   it('keeps a document out of the storage that has nothing else', () => {

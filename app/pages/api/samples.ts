@@ -13,20 +13,34 @@ import {
   type SampleKind,
   sampleValue,
   type Side,
+  SIDES,
   type StructValue,
   valueOf,
 } from '../../../codec/index.ts'
-import { type Filling, frameOf } from '../../document/examples.ts'
+import { type Filling, FILLINGS, frameOf } from '../../document/examples.ts'
 import { type DocumentSource, NO_FORMATS } from '../../document/source.ts'
 import { collectTopicNames } from '../../document/topic-names.ts'
+import { defaultVersion } from '../../routing/route-of.ts'
+import { flattenLayout } from '../../viewer/tree/flatten.ts'
 import type { KnownTopics } from '../../workers/paste-types.ts'
 
-const FILLINGS = ['smallest', 'example'] as const
 const OTHER_KINDS = ['defaults', 'nulls', 'populated'] as const
 /** Kafka's own topic has a reserved id, which the catalog explains. */
 const TOPIC_NAMES = new Map(
   EXAMPLE_CLUSTER.topic.filter(({ topic }) => !topic.startsWith('__')).map(({ id, topic }) => [id, topic]),
 )
+
+/** The most rows of a full tree that fit below its grid in Both. */
+const MAX_SMALL_API_ROWS = 20
+
+/** An API is small if both trees of its smallest instance are short, at the version that its page opens with. */
+export function isSmallApi(api: ApiInfo): boolean {
+  const version = defaultVersion(api)
+  return SIDES.every((side) => {
+    const layout = decodeFrame(frameOf('smallest', api, side, version), { side, apiKey: api.apiKey, version })
+    return flattenLayout(layout).length <= MAX_SMALL_API_ROWS
+  })
+}
 
 /** The header of a frame that decodes, or undefined. */
 function headerOf(layout: Layout): StructValue | undefined {

@@ -1,8 +1,8 @@
 /** The stored form of what the editor holds besides its two frames: the opened frames, and what version steps set aside. */
-import { type ApiInfo, type Side, SIDES } from '../../../codec/index.ts'
+import { type ApiInfo, type Side, SIDES, type VersionStep } from '../../../codec/index.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
 import { type DocumentSource, type Formats, NO_FORMATS } from '../../document/source.ts'
-import { type ConversionStep, listConvertedBytes, replayConversion } from './conversion.ts'
+import { listConvertedBytes } from './conversion.ts'
 import { type Basis, type EditorExchange, type Frames, mapSides, type OpenedFrames } from './exchange.ts'
 
 const FORMAT_VERSION = 1
@@ -13,7 +13,7 @@ export type StoredSide = Pick<DocumentSource, 'bytes' | 'formats'>
 export interface StoredBasis {
   readonly formatVersion: typeof FORMAT_VERSION
   readonly opened?: { readonly version: number } & Partial<Readonly<Record<Side, StoredSide>>>
-  readonly steps: Partial<Readonly<Record<Side, readonly ConversionStep[]>>>
+  readonly steps: Partial<Readonly<Record<Side, readonly VersionStep[]>>>
 }
 
 export const isStoredSide = (side?: Partial<StoredSide>): boolean =>
@@ -39,6 +39,8 @@ export const toSource = (
   }
 
 const secretBytes = new WeakSet<Uint8Array>()
+
+export const wasSecret = (bytes: Uint8Array): boolean => secretBytes.has(bytes)
 
 /**
  * Notes the bytes that hold a secret while they are shown, since only then are their compressed rows open. A secret can
@@ -71,7 +73,7 @@ export function writeBasis({ opened, conversions }: Basis, limit: number): Writt
   let size = 0
   let hasSecrets = false
   const admit = (frames: readonly Uint8Array[]): boolean => {
-    const isSecret = frames.some((bytes) => secretBytes.has(bytes))
+    const isSecret = frames.some(wasSecret)
     const total = frames.reduce((sum, { length }) => sum + length, size)
     hasSecrets ||= isSecret
     if (frames.length === 0 || isSecret || total > limit) return false
@@ -102,9 +104,9 @@ export function readBasis(
 ): Pick<Basis, 'opened' | 'conversions'> {
   if (stored?.formatVersion !== FORMAT_VERSION) return { opened: undefined, conversions: {} }
   const hasVersion = (version: number): boolean => version >= api.versions.lo && version <= api.versions.hi
-  const isFrame = (frame?: ConversionStep['from']): boolean =>
+  const isFrame = (frame?: VersionStep['from']): boolean =>
     frame?.bytes instanceof Uint8Array && hasVersion(frame.version)
-  const isStep = ({ from, to }: ConversionStep): boolean => isFrame(from) && isFrame(to) && Array.isArray(to.dropped)
+  const isStep = ({ from, to }: VersionStep): boolean => isFrame(from) && isFrame(to) && Array.isArray(to.dropped)
 
   const readOpened = ({ opened }: StoredBasis): OpenedFrames | undefined => {
     if (!opened || !hasVersion(opened.version) || !SIDES.every((side) => isStoredSide(opened[side]))) return undefined
@@ -114,7 +116,7 @@ export function readBasis(
   const conversions = mapSides((side) => {
     const steps = stored.steps[side] ?? []
     const leadsHere = steps.every(isStep) && steps.at(-1)?.to.version === shown.version
-    return leadsHere ? replayConversion(steps, { api, side }) : undefined
+    return leadsHere ? { steps } : undefined
   })
   return { opened: readOpened(stored), conversions }
 }

@@ -10,10 +10,18 @@ import { addTopicNames, readTopicNames, type StoredTopicNames, writeTopicNames }
 import { claimDocument, storedDocuments } from '../../features/recent/site-storage.ts'
 import { noteEdited, renameDocument } from '../../features/recent/open-documents.ts'
 import { apiHref, type Visit } from '../../routing/router.ts'
-import { type EditorExchange, mapSides } from './exchange.ts'
+import { type EditorExchange, type ExchangeContent, mapSides } from './exchange.ts'
 import type { Filling } from '../../document/examples.ts'
 import { MAX_DOCUMENT_BYTES } from '../../document/stored-documents.ts'
-import { isStoredSide, readBasis, type StoredBasis, type StoredSide, toSource, writeBasis } from './stored-basis.ts'
+import {
+  isStoredSide,
+  readBasis,
+  type StoredBasis,
+  type StoredSide,
+  toSource,
+  wasSecret,
+  writeBasis,
+} from './stored-basis.ts'
 import { noteTabRevision, readTabRevision } from './tab-revisions.ts'
 
 /**
@@ -31,6 +39,8 @@ export interface StoredExchange extends Partial<Readonly<Record<Side, StoredSide
   readonly basis?: StoredBasis
   /** Releases up to 1.4.0 neither write nor read it. */
   readonly topicNames?: StoredTopicNames
+  /** Whether one undo has taken all this back, so that the page shows its start. Releases up to 1.7.0 do not read it. */
+  readonly isUndone?: true
 }
 
 /** The checksum of the bytes in a URL; 0 where it has none. */
@@ -90,6 +100,7 @@ export async function restoreExchange(
   const isNewest = isInUrl || isUpToDate(stored, hash, revision) || isSame(inUrl, stored, isMaskedCopy)
   if (isNewest && !isInUrl) showStored(exchange, stored)
   else if (stored.basis) addBasis(exchange, stored.basis)
+  if (isNewest && stored.isUndone) exchange.history.undo()
   exchange.store.setState({ revision: Math.max(revision, stored.revision ?? 0) })
   const isOrderKnown = isNewest || stored.revision !== undefined
   return isOrderKnown ? { changedAt: found.info.changedAt, isBehind: !isNewest } : undefined
@@ -179,24 +190,31 @@ export function autosaveExchange(
 
 /** The snapshot to store: null if there is nothing, `secret` if it must not be stored. */
 export function createSnapshot(exchange: EditorExchange): DocumentSnapshot | null | 'secret' {
-  const own = SIDES.filter(exchange.hasOwnBytes)
-  const states = own.map((side) => exchange[side].store.getState())
-  const size = states.reduce((sum, { bytes }) => sum + bytes.length, 0)
-  const { filling, opened, revision } = exchange.store.getState()
-  const basis = writeBasis(exchange.store.getState(), MAX_DOCUMENT_BYTES - size)
+  const undone = exchange.findUndoneEdits()
+  const isUndone = undone !== undefined && !SIDES.some((side) => undone[side] && wasSecret(undone[side].bytes))
+  const shown = mapSides((side) => (exchange.hasOwnBytes(side) ? exchange[side].source() : undefined))
+  const held: ExchangeContent = isUndone
+    ? undone
+    : { ...exchange.store.getState(), ...shown, version: exchange.version() }
+  const { filling, opened, version } = held
+  const own = SIDES.filter((side) => held[side])
+  const size = own.reduce((sum, side) => sum + held[side]!.bytes.length, 0)
+  const basis = writeBasis(held, MAX_DOCUMENT_BYTES - size)
   const edited = SIDES.filter((side) => own.includes(side) || basis.sides.includes(side))
-  const hasSecrets = states.some(documentHasSecrets) || (edited.length === 0 && basis.hasSecrets)
+  const hasSecrets =
+    SIDES.some((side) => shown[side] && documentHasSecrets(exchange[side].store.getState())) ||
+    (edited.length === 0 && basis.hasSecrets)
   exchange.store.setState({ hasSecrets })
   if (hasSecrets) return 'secret'
   if (edited.length === 0) return null
-  const version = exchange.version()
   const { name } = exchange.api
-  const sides = states.map(({ bytes, formats }, i) => [own[i]!, { bytes, formats }] as const)
+  const sides = own.map((side) => [side, { bytes: held[side]!.bytes, formats: held[side]!.formats }] as const)
   const values = filling === 'example' ? '&values=example' : opened ? '&values=imported' : ''
   const content: StoredExchange = {
     version,
     filling,
-    revision,
+    revision: exchange.store.getState().revision,
+    ...(isUndone && { isUndone }),
     ...Object.fromEntries(sides),
     ...writeTopicNames(exchange.request.topics?.names),
     ...(basis.sides.length > 0 && { basis: basis.content }),

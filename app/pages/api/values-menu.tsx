@@ -1,5 +1,5 @@
 /** The menu that fills request and response with ready-made values. It is named after the current choice. */
-import { type NoFailure, sameBytes, type SampleKind, SIDES } from '../../../codec/index.ts'
+import { type NoFailure, type SampleKind, SIDES } from '../../../codec/index.ts'
 import { FILLING_LABELS } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
@@ -19,12 +19,6 @@ const useIsEdited = (): boolean => useDerived(({ hasEdits }) => hasEdits())
 
 const hasOpenedFrame = ({ store }: EditorExchange): boolean => SIDES.some((side) => store.getState().opened?.[side])
 
-/** Whether the response is the one that "Error" gave, without edits. */
-function isErrorShown({ store, response }: EditorExchange): boolean {
-  const { errorResponse } = store.getState()
-  return errorResponse !== undefined && sameBytes(response.store.getState().bytes, errorResponse)
-}
-
 /** The samples that fill only the bodies. */
 const BODY_SAMPLES: readonly SampleKind[] = ['defaults', 'nulls']
 
@@ -39,7 +33,11 @@ function findBodySample({ store, hasBodiesOf, hasEdits }: EditorExchange): Sampl
 /** What the frames started from, and whether they were edited since. */
 function useValuesLabel(): { readonly kind: SampleKind | 'error' | 'yours'; readonly note?: string } {
   const filling = useExchangeState((state) => state.filling)
-  const [isEdited, isError, isOpened] = [useIsEdited(), useDerived(isErrorShown), useDerived(hasOpenedFrame)]
+  const [isEdited, isError, isOpened] = [
+    useIsEdited(),
+    useDerived((exchange) => exchange.isError()),
+    useDerived(hasOpenedFrame),
+  ]
   const sample = useDerived(findBodySample)
   const isRequestEdited = useDerived((exchange) => exchange.isEdited('request'))
   if (isError) return { kind: 'error', ...(isRequestEdited && { note: 'edited' }) }
@@ -50,17 +48,26 @@ function useValuesLabel(): { readonly kind: SampleKind | 'error' | 'yours'; read
 const NO_FAILURE_TEXTS: Readonly<Record<NoFailure, string>> = {
   unreadable: 'The request does not decode, so the response is unchanged. Fix the request first.',
   'nothing-fails': 'The request lists nothing that can fail, so the response is unchanged. Add to its arrays first.',
+  'no-acks': 'With Acks 0, a broker would close the connection instead, so the response is unchanged.',
+  'no-response': 'Brokers send no response to this request, as its verdict says, so the response is unchanged.',
 }
 
 async function showError(exchange: EditorExchange): Promise<void> {
   const { failRequest } = await loadApiErrors('The error response')
-  const failed = failRequest(exchange.request.store.getState().layout)
+  const { layout, opened } = exchange.request.store.getState()
+  const failed = failRequest(
+    layout,
+    opened.flatMap((row) => row.layout ?? []),
+  )
   if (typeof failed === 'string') {
     say(NO_FAILURE_TEXTS[failed])
     return
   }
   const { bytes, name, path } = failed
-  exchange.fillError(bytes)
+  exchange.fillError(bytes, (request) => {
+    const again = failRequest(request)
+    return typeof again === 'string' ? undefined : again.bytes
+  })
   selectionStore.getState().select(exchange.response.id, path, 'link')
   announce(`The response has the error ${name}`)
 }

@@ -1,9 +1,11 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
+import { encodeFrame } from '../../../codec/index.ts'
 import { encodeFragment } from '../../document/link-fragment.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { PAGES } from '../../page-table.tsx'
 import { choose, find, hex, renderApp, type } from '../../testing/render-app.tsx'
+import { ComparisonModel } from './comparison.ts'
 
 const summary = () => document.querySelector('.compare-bar [role=status]')!.textContent
 const messages = () => [...document.querySelectorAll('.pane-message')].map(({ textContent }) => textContent)
@@ -95,4 +97,61 @@ test.each(['', 'b~'])('a link selects a field on its side, and follows the selec
   )
   act(() => selectionStore.getState().select(document, 'header.clientId', 'tree'))
   await waitFor(() => expect(new URLSearchParams(location.search).get('at')).toBe(`${side}header.clientId`))
+})
+
+const notice = () => document.querySelector('.notice p')?.textContent
+const convertB = (user: Awaited<ReturnType<typeof renderApp>>, version: string) =>
+  user.selectOptions(screen.getByRole('combobox', { name: 'Convert B to version' }), version)
+
+test('a conversion names its loss, and the other side stays the edited one in any version', async () => {
+  await PAGES.compare.preload?.()
+  const user = await renderApp('api/Heartbeat/?v=4&values=example&tab=both')
+  await type(user, 'response', 'body.ThrottleTimeMs', '4660')
+  await type(user, 'request', 'body.GroupInstanceId', 'mine')
+  await user.click(find('.version-changes button'))
+  await screen.findByRole('group', { name: 'Side' })
+  expect(notice()).toBeUndefined()
+  await convertB(user, 'v2')
+  expect(notice()).toBe('The v2 request cannot carry GroupInstanceId. Changing back restores the values.')
+  await user.click(screen.getByRole('button', { name: 'Response' }))
+  expect([messages()[1], notice()]).toEqual(['Heartbeat v2 response', undefined])
+  expect(bytesOfB()).toContain('00 00 12 34')
+})
+
+test('what a conversion set aside returns after an edit', async () => {
+  const spec = { format: 'size+header+body', side: 'request', apiKey: 12, version: 4 } as const
+  const frameOf = (groupId: string) => encodeFrame({ ...spec, body: { groupId, groupInstanceId: 'mine' } })
+  const a = { bytes: frameOf('old'), spec, formats: new Map() }
+  const comparison = new ComparisonModel({ a, b: a }, { search: '', hash: '' })
+  const b = comparison.store.getState().b!
+  comparison.convert('b', 2)
+  await b.edit({ op: 'set', path: 'body.GroupId', value: 'new' })
+  comparison.convert('b', 4)
+  expect(b.source().bytes).toEqual(frameOf('new'))
+})
+
+test('an untouched Error is made anew', async () => {
+  await PAGES.compare.preload?.()
+  const user = await renderApp('api/EndTxn/?v=3&values=example')
+  await choose(user, screen.getByRole('button', { name: /^Values/ }), /^Error/)
+  await screen.findByRole('button', { name: 'Values: error' })
+  await user.click(find('.version-changes button'))
+  await screen.findByRole('group', { name: 'Side' })
+  await convertB(user, 'v1')
+  expect(bytesOfB().replace(/\s/g, '')).toMatch(/002f$/)
+})
+
+test('Swap moves the selection, and the link keeps All fields', async () => {
+  const bytes = Buffer.from('0000001d001200030000000100036c6162000a7769726573636f706504312e3000', 'hex')
+  const spec = 'size%2Bheader%2Bbody~request~18~3'
+  await PAGES.compare.preload?.()
+  const user = await renderApp(
+    `compare/?a=${spec}&b=${spec}&at=body.ClientSoftwareName#${encodeFragment({ request: bytes, response: bytes })!}`,
+  )
+  await waitFor(() => expect(selectionStore.getState().selected?.document).toBe('a'))
+  await user.click(screen.getByRole('button', { name: 'Swap' }))
+  await user.click(screen.getByRole('button', { name: 'All fields' }))
+  await waitFor(() => expect(location.search).toContain('at=b~body.ClientSoftwareName&view=all'))
+  await renderApp(`compare/${location.search}${location.hash}`)
+  expect((await screen.findByRole('button', { name: 'All fields' })).getAttribute('aria-pressed')).toBe('true')
 })

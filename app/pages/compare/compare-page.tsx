@@ -133,9 +133,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
             />
           ))}
         </div>
-        {hasFrames && (
-          <FrameComparison a={a} b={b} inspectorContainer={foot} onOtherSide={() => comparison.showOtherSide()} />
-        )}
+        {hasFrames && <FrameComparison a={a} b={b} inspectorContainer={foot} comparison={comparison} />}
         {clients && <ClientComparison a={clients} b={clientsB ?? clients} />}
         {!hasFrames && !clients && (
           <p className="compare-intro">
@@ -173,6 +171,7 @@ function mirrorInUrl(comparison: ComparisonModel, visit: Visit): () => void {
   }
   const stops = [
     onFlushWrites(write),
+    comparison.view.subscribe(schedule),
     selectionStore.subscribe((now, before) => now.selected === before.selected || schedule()),
     ...Object.values(comparison.store.getState()).map(({ store }) => store.subscribe(schedule)),
   ]

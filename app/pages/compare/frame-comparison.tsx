@@ -22,7 +22,6 @@ import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useDocument, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
-import { convertFrame } from '../../features/compare/compare-menu.tsx'
 import { isWholeFrame } from '../../features/share/open-exchange.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -33,10 +32,11 @@ import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
 import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import { AlignedTree } from './aligned-tree.tsx'
-import { findComparedVersions, SLOTS, type Slot } from './comparison.ts'
+import { type ComparisonModel, findComparedVersions, SLOTS, type Slot, type View } from './comparison.ts'
 import { FieldCounts } from './field-counts.tsx'
 import { createListedTest, foldHeader, listCompactly, listEveryField, withAncestors } from './listed-pairs.ts'
 import { SchemaLine } from './schema-line.tsx'
+import { StepNotice } from './step-notice.tsx'
 
 const SPLIT = { name: 'compare-panes', label: 'Width of A' }
 
@@ -61,15 +61,14 @@ function useLayouts(document: ByteDocument): readonly Layout[] {
 interface FrameComparisonProps extends Readonly<Record<Slot, ByteDocument>> {
   /** Where the inspector goes, at the foot of the page. */
   readonly inspectorContainer: HTMLElement | null
-  /** Shows the same two versions of the other side. */
-  readonly onOtherSide: () => void
+  readonly comparison: ComparisonModel
 }
 
-export function FrameComparison({ inspectorContainer, onOtherSide, ...documents }: FrameComparisonProps) {
+export function FrameComparison({ inspectorContainer, comparison, ...documents }: FrameComparisonProps) {
   const { a: documentA, b: documentB } = documents
   const [paneView] = useState(() => new PaneView({ isBoth: true }))
   const [current, onCurrent] = useState(0)
-  const [view, setView] = useState<(typeof VIEWS)[number]['value']>('differences')
+  const view = useStore(comparison.view)
   const [showsIncidental, showIncidental] = useState(false)
   const [isHeaderFolded, setHeaderFolded] = useState(true)
   const a = useLayouts(documents.a)
@@ -126,10 +125,10 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
           return {
             shown: { document, title: name, isSame, isListed: listedTests[index], cause, counterpart },
             name,
-            heading: <Heading />,
+            heading: <Heading onConvert={(version) => comparison.convert(own, version)} />,
           }
         }),
-      [documentA, documentB, slot, selected, departure, isSame, listedTests],
+      [comparison, documentA, documentB, slot, selected, departure, isSame, listedTests],
     ),
   )
   const shown = { a: frames[0]!.shown, b: frames[1]!.shown }
@@ -190,10 +189,15 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
             label="Side"
             options={SIDE_OPTIONS}
             value={side}
-            onChange={(next) => next !== side && onOtherSide()}
+            onChange={(next) => next !== side && comparison.showOtherSide()}
           />
         )}
-        <Segmented label="View" options={VIEWS} value={view} onChange={setView} />
+        <Segmented
+          label="View"
+          options={VIEWS}
+          value={view}
+          onChange={(next: View) => comparison.view.setState(next)}
+        />
       </div>
       {versions && <SchemaLine key={Object.values(versions).join()} {...versions} differences={real} />}
       {departure && (
@@ -235,19 +239,16 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
           />
         </>
       )}
+      <StepNotice {...documents} />
     </>
   )
 }
 
 /** A frame's heading: its API and size, and a selector that converts it to another version. */
-function Heading() {
+function Heading({ onConvert }: { readonly onConvert: (version: number) => void }) {
   const { document, title } = useShownBytes()
   const state = useDocument(document, (now) => now)
   const { lo = 0, hi = 0 } = isWholeFrame(state) ? getApi(state.spec.apiKey)!.versions : {}
-  const convert = (version: number): void => {
-    const converted = isWholeFrame(state) && convertFrame(state, version)
-    if (converted) document.replace(converted)
-  }
   return (
     <>
       <code className="pane-message">{specLabel(state.spec)}</code>
@@ -258,7 +259,7 @@ function Heading() {
           aria-label={`Convert ${title} to version`}
           title="Encode the same values at another version"
           value={state.spec.version}
-          onChange={({ target }) => convert(Number(target.value))}
+          onChange={({ target }) => onConvert(Number(target.value))}
         >
           {Array.from({ length: hi - lo + 1 }, (_, i) => (
             <option key={i} value={lo + i}>

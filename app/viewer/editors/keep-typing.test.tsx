@@ -101,7 +101,7 @@ describe.each(['tree', 'Fields view'])('a masked value in the %s', (view) => {
 test('the message about dropped values describes the last value, and leaves with an undo', async () => {
   const user = await renderApp('api/JoinGroup/?values=example')
   const metadata = 'body.Protocols[0].Metadata'
-  const message = () => screen.queryAllByText(/^This edit dropped/)[0]?.textContent
+  const message = () => screen.queryAllByText(/^The new content cannot carry/)[0]?.textContent
   await type(user, 'request', `${metadata}.version`, '3')
   await waitFor(() => row('request', `${metadata}.RackId`))
   await type(user, 'request', `${metadata}.RackId`, 'east')

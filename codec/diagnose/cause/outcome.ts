@@ -1,12 +1,12 @@
 /** What a message is by one of its explanations, in the version that it should have: its values, and the rules that it breaks. */
+import { valuesOf } from '../../edit/versions/convert-values.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { checkResponse, fieldAt, isReadable, type ResponseMismatch } from '../../rules/response/check-response.ts'
 import type { Value } from '../../schema/types.ts'
 import type { Explanation } from '../diagnosis.ts'
-import { orObstacle, valuesOf } from '../rewrite/convert-frame.ts'
-import { rewriteRequest } from '../rewrite/rewrite-request.ts'
-import { convertResponse } from '../rewrite/rewrite-response.ts'
+import { convertFrame, orObstacle } from '../rewrite/convert-frame.ts'
+import { withSameSubjects } from '../rewrite/rewrite-request.ts'
 import { decodeAsExplained, isOtherLayout } from '../rewrite/with-rewrites.ts'
 
 export interface Outcome {
@@ -22,7 +22,7 @@ export function findOutcome(explanation: Explanation, bytes: Uint8Array, request
   const response = rewrite ? decodePlain(rewrite.bytes, rewrite.spec) : decodeAsExplained(bytes, explanation)
   if (!isReadable(fieldAt(response, 'body'))) return undefined
   if (!noRewrite) return { mismatches: checkResponse(response, request), body: valuesOf(response).body }
-  const converted = orObstacle(() => convertResponse(response, request, noRewrite.version))
+  const converted = orObstacle(() => convertFrame(response, noRewrite.version, request))
   return {
     mismatches: checkInOwnVersion(response, request),
     body: 'reason' in converted ? undefined : valuesOf(converted.layout).body,
@@ -32,8 +32,7 @@ export function findOutcome(explanation: Explanation, bytes: Uint8Array, request
 /** Against the request in the response's version. If that cannot express it, only the rules within the response apply. */
 function checkInOwnVersion(response: Layout, request: Layout): ResponseMismatch[] {
   const version = response.subject.version!
-  const converted = isReadable(fieldAt(request, 'body')) ? rewriteRequest(request, version) : undefined
-  const ownRequest = converted && 'layout' in converted ? converted.layout : undefined
+  const ownRequest = isReadable(fieldAt(request, 'body')) ? withSameSubjects(request, version) : undefined
   const pairing = checkResponse(response, request).filter(({ code }) => code !== 'response-version')
   return [...pairing, ...checkResponse(response, ownRequest).filter(({ kind }) => kind !== 'pairing')]
 }

@@ -7,11 +7,12 @@
  */
 import { isSameValue } from '../../edit/versions/carry-over.ts'
 import type { Layout } from '../../layout/layout.ts'
-import { type Explanation, type ExplanationCode, WHOLE_FRAME_CODES } from '../diagnosis.ts'
+import { type Cause, type Explanation, type ExplanationCode, WHOLE_FRAME_CODES } from '../diagnosis.ts'
+import { withDerivedValue } from '../rewrite/derived-value.ts'
 import { decodeAsExplained, isOtherLayout, withRewrite } from '../rewrite/with-rewrites.ts'
 import { implausibility } from '../score/plausibility.ts'
 import { MAX_SCORE_GAPS, RIVAL_MARGIN } from '../weights.ts'
-import { isFieldOfVersion } from './doubts.ts'
+import { changesRequest, isFieldOfVersion } from './doubts.ts'
 import { findOutcome, findStatedBody, type Outcome } from './outcome.ts'
 
 /** The largest number of explanations with the same code. */
@@ -26,11 +27,11 @@ export interface RankContext {
 
 /** Best first. */
 export function rank(all: readonly Explanation[], context?: RankContext): Explanation[] {
-  const capped = preferStatedVersion(preferValueVersion(preferWrittenUuid(all)))
+  const capped = preferStatedVersion(preferValueVersion(preferWrittenUuid(preferNeededValue(all))))
   const listed = shorten(capped.toSorted(byScore))
   if (!context) return listed
   const { layout, request } = context
-  const explanations = listed.map((one) => withRewrite(one, layout, request))
+  const explanations = listed.map((one) => withRewrite(withDerivedValue(one, layout.bytes), layout, request))
   if (explanations.length <= 1) return explanations
   return request ? rankByRequest(explanations, layout, request) : rankRequestFixes(explanations, layout)
 }
@@ -50,6 +51,17 @@ function capScores(
 ): readonly Explanation[] {
   if (limit === -Infinity) return explanations
   return explanations.map((one) => (isMimic(one.code) && one.score > limit ? { ...one, score: limit } : one))
+}
+
+/** A fix that changes what a request does comes behind the versions that have its field, however their values score. */
+function preferNeededValue(explanations: readonly Explanation[]): readonly Explanation[] {
+  const causesOf = (one: Explanation): Cause[] => [one, ...(one.also ?? [])]
+  return explanations.map((version) => {
+    const dropsValue = (one: Explanation): boolean =>
+      causesOf(one).some((cause) => changesRequest(cause) && isFieldOfVersion(cause, version))
+    const score = isOtherBody(version) ? bestScore(explanations, dropsValue) + 1 : -Infinity
+    return score > version.score ? { ...version, score } : version
+  })
 }
 
 /** An older version reads a UUID in text as the topic's name, and text scores higher than an id. But few topics have such a name. */
@@ -112,11 +124,13 @@ const MIMICKED_BY_VERSIONS: ReadonlySet<ExplanationCode> = new Set([
 
 /**
  * A version that fits a request exactly comes before a fix that reads other values. That does not hold if it only mimics
- * a listed mistake, or if the leading explanation fits exactly too, as with another header version.
+ * a mistake that is listed before it, or if the leading explanation fits exactly too, as with another header version.
  */
 function rankRequestFixes(sorted: readonly Explanation[], { bytes }: Layout): Explanation[] {
   const best = sorted[0]!
-  const isMimicked = sorted.some(({ code, also }) => MIMICKED_BY_VERSIONS.has(code) && !also)
+  const isMimicked = sorted
+    .slice(0, sorted.findIndex(isOtherBody))
+    .some(({ code, also }) => MIMICKED_BY_VERSIONS.has(code) && !also)
   if (best.asIs || isMimicked || !sorted.some(isOtherBody)) return [...sorted]
   const judged = sorted.map((explanation) => ({ explanation, outcome: { body: findStatedBody(explanation, bytes) } }))
   const lossOf = (one: Explanation): number => implausibility(decodeAsExplained(bytes, one))

@@ -41,13 +41,16 @@ function checkRewrite(api: ApiInfo, from: number, to: number, count: number): bo
   expect(partOf(fixed, 'header'), name).toMatchObject({ correlationId: 9 })
   const asked = new Set(listValues(request).map(valuePart))
   const isNotAsked = (one: string): boolean => !asked.has(valuePart(one))
-  const lost = without(listValues(response, isNoDefault(response)), listValues(fixed))
+  // The one element of OldStyleOffsets is the Offset of later versions.
+  const listNamed = (layout: Layout, keep?: (row: number) => boolean): string[] =>
+    listValues(layout, keep).map((one) => (api.name === 'ListOffsets' ? one.replace(/^=/, 'Offset=') : one))
+  const lost = without(listNamed(response, isNoDefault(response)), listNamed(fixed))
   // For these, null is the same as their default, the empty string.
   const isValue = (one: string): boolean => !/^(?:ErrorMessage|Documentation)=null$/.test(one)
-  expect(lost.filter(isNotAsked).filter(isValue), `${name} loses`).toEqual([])
-  const invented = without(listValues(fixed, isNoDefault(fixed)), listValues(response))
+  const invented = without(listNamed(fixed, isNoDefault(fixed)), listNamed(response))
   // v0 says the same with IsDefault and the type of the resource, which a test below checks.
-  const isNotDerived = (one: string): boolean => !(from === 0 && one.startsWith('ConfigSource='))
+  const isNotDerived = (one: string): boolean => !(Math.min(from, to) === 0 && one.startsWith('ConfigSource='))
+  expect(lost.filter(isNotAsked).filter(isValue).filter(isNotDerived), `${name} loses`).toEqual([])
   expect(invented.filter(isNotAsked).filter(isNotDerived), `${name} invents`).toEqual([])
   const before = checkResponse(response, example(api, 'request', from, count)).map(({ rule }) => rule)
   const after = checkResponse(fixed, request).map(({ rule }) => rule)

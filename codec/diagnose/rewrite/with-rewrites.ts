@@ -52,7 +52,7 @@ function findStatedVersion(request: Layout): number | undefined {
 
 /** `own` is the frame in the version that it fits, after the explanation's fix. */
 function toRewrite(
-  { layout, filled, dropped }: Converted,
+  { layout, ...changed }: Converted,
   spec: FrameSpec,
   own: Layout,
   given: Uint8Array,
@@ -62,5 +62,5 @@ function toRewrite(
   const changes = composeSplices(fix?.changes ?? [], listChangedFields(own, decodePlain(bytes, spec)), bytes)
     // The header gets its stated version back.
     .filter((change) => isEffective(given, change))
-  return { spec, bytes, secrets: secretsIn(decodeAs(bytes, spec)), fix: fixOf(given, bytes, changes), filled, dropped }
+  return { spec, bytes, secrets: secretsIn(decodeAs(bytes, spec)), fix: fixOf(given, bytes, changes), ...changed }
 }

@@ -3,6 +3,7 @@ import { formatNumber } from '../../bytes/quantities.ts'
 import { ZERO_UUID } from '../../bytes/uuid.ts'
 import { quotedText } from '../../bytes/visible-text.ts'
 import type { Advice } from '../../layout/advice.ts'
+import { formatViolationReaction } from '../../rules/violations.ts'
 import type { Explanation, FilledField, NoRewrite, Rewrite } from '../diagnosis.ts'
 
 const MAX_QUOTED_LENGTH = 60
@@ -20,23 +21,28 @@ const joinWithAnd = (items: readonly string[]): string =>
 
 const lastName = (path: string): string => path.replace(/^.*\./, '')
 
-function describeFields({ filled, dropped }: Rewrite): string[] {
+function describeFields({ filled, dropped, rejection }: Rewrite): string[] {
   const list = (source: FilledField['source']): string[] => [
     ...new Set(
-      filled
-        .filter((one) => one.source === source)
-        .map((one) => (source === 'derived' ? lastName(one.path) : `${lastName(one.path)} (${formatValue(one)})`)),
+      filled.filter((one) => one.source === source).map((one) => `${lastName(one.path)} (${formatValue(one)})`),
     ),
   ]
-  const [copied, derived, defaults] = [list('request'), list('derived'), list('default')]
+  const [copied, defaults] = [list('request'), list('default')]
   const removed = [...new Set(dropped.map(lastName))]
   return [
     removed.length > 0 && `${joinWithAnd(removed)} ${removed.length > 1 ? 'are' : 'is'} dropped.`,
-    derived.length > 0 && `${joinWithAnd(derived)} follows from the old fields, as in Java's client.`,
+    ...filled.map(({ path, origin }) => origin !== undefined && `${lastName(path)} is derived from ${origin}.`),
     copied.length > 0 && `${joinWithAnd(copied)} ${copied.length > 1 ? 'repeat' : 'repeats'} the request.`,
     defaults.length > 0 &&
       `${joinWithAnd(defaults)} ${defaults.length > 1 ? "get Kafka's defaults" : "gets Kafka's default"}.`,
+    rejection !== undefined && describeRejection(rejection),
   ].filter((sentence) => sentence !== false)
+}
+
+function describeRejection({ violation, unset }: NonNullable<Rewrite['rejection']>): string {
+  const reaction = formatViolationReaction(violation)!
+  if (unset.length === 0) return `${reaction} ${violation.rule}`
+  return `${reaction} Give ${joinWithAnd(unset.map(lastName))} a value first.`
 }
 
 function describeObstacle(obstacle: NoRewrite, own: number): string {

@@ -234,14 +234,14 @@ describe('a nested version', () => {
   const METADATA = 'body.Protocols[0].Metadata'
   const VERSION = `${METADATA}.version`
 
-  it('keeps shared fields, gives new ones their default, and names the dropped ones', async () => {
+  it('keeps shared fields, gives new ones their default, and names dropped values other than the default', async () => {
     const layout = await follow(example('JoinGroup', 9), set(VERSION, 3), set(`${METADATA}.RackId`, 'eu'))
     expect(['Topics', 'GenerationId'].map((name) => at(layout, `${METADATA}.${name}`))).toEqual([
       ['orders', 'payments'],
       -1,
     ])
     const { bytes, dropped } = await editAndReport(layout, { ...set(VERSION, 1), follow: true })
-    expect([bytes, dropped]).toEqual([example('JoinGroup', 9).bytes, ['GenerationId', 'RackId']])
+    expect([bytes, dropped]).toEqual([example('JoinGroup', 9).bytes, ['RackId']])
   })
 
   it('is only a number without follow, or if it is unknown', async () => {
@@ -333,15 +333,21 @@ describe('an API version', () => {
     expect(at(layout, 'body.ForgottenTopicsData[0].TopicId')).toBe(at(layout, 'body.Topics[0].TopicId'))
   })
 
-  it("names Connect's protocol where a version begins to need it, and none for mixed content", async () => {
-    const toConnect = (layout: Layout, index: number): Promise<Layout> => {
-      const fillings = listFillings(layout, layout.row(`body.Assignments[${index}].Assignment`))
-      return follow(layout, fillings.find(({ label }) => label === 'ConnectAssignment')!.edit)
-    }
-    const mixed = await toConnect(example('SyncGroup', 4), 0)
-    const [connect, unnamed] = [step(await toConnect(mixed, 1), 5).layout, step(mixed, 5).layout]
-    expect(['Type', 'Name'].map((part) => at(connect, `body.Protocol${part}`))).toEqual(['connect', 'default'])
-    expect([at(unnamed, 'body.ProtocolType'), unnamed.problems, connect.problems]).toEqual([null, [], []])
+  it("gives SyncGroup no protocol of the example's, which would misread Connect's content", async () => {
+    const start = example('SyncGroup', 4)
+    const fillings = listFillings(start, start.row('body.Assignments[0].Assignment'))
+    const { layout } = step(await follow(start, fillings.find(({ label }) => label === 'ConnectAssignment')!.edit), 5)
+    expect([at(layout, 'body.ProtocolType'), layout.problems]).toEqual([null, []])
+  })
+
+  it('gives the request in an Envelope defaults, and names what it makes up', async () => {
+    const [key, version] = ['apiKey', 'apiVersion'].map((name) => `body.RequestData.header.${name}`) as [string, string]
+    const inner = example('Fetch', 8).bytes.subarray(4)
+    const start = await follow(example('Envelope', 0), set('body.RequestData', inner))
+    const { bytes, dropped, filled } = await editAndReport(start, { ...set(version, 13), follow: true })
+    const layout = start.subject.read(bytes)
+    expect(at(layout, 'body.RequestData.body.Topics[0].Partitions[0].CurrentLeaderEpoch')).toBe(-1)
+    expect([at(layout, key), dropped, filled]).toEqual([1, ['Topic'], [{ name: 'TopicId', source: 'stand-in' }]])
   })
 
   it('gives different topics different ids, and ids different names', async () => {

@@ -20,7 +20,7 @@ import {
   taggedFieldAt,
 } from '../edit.ts'
 import { withFreeKeys } from '../element-keys.ts'
-import { convertContent, LEAD_PATH } from '../versions/nested-version.ts'
+import { convertContent, type EditReport, LEAD_PATH } from '../versions/nested-version.ts'
 import { continueElements, exampleElement } from './new-elements.ts'
 import { continueCopy, newBatch, newRecord, valueForKey } from './new-records.ts'
 import { type EntryChange, listEntries, putInOrder, recordSetBytes, SAME_ENTRIES } from './record-offsets.ts'
@@ -37,9 +37,9 @@ export const withListPath = (layout: Layout, edit: Edit): Edit =>
     ? { ...edit, path: edit.path.replace(/\.(batch|message)$/, '') }
     : edit
 
-/** Like `spliceEdit`. The names of values that a new version cannot hold are added to `dropped`. */
-export function followEdit(layout: Layout, edit: Edit, dropped: Set<string>): Uint8Array {
-  if (edit.op === 'set') return setValue(layout, edit, dropped)
+/** Like `spliceEdit`. What a new version loses or makes up is added to `report`. */
+export function followEdit(layout: Layout, edit: Edit, report: EditReport): Uint8Array {
+  if (edit.op === 'set') return setValue(layout, edit, report)
   if (edit.op === 'insert') return insert(layout, edit)
   const row = layout.row(edit.path)
   const set = row > 0 ? layout.parent(row) : -1
@@ -103,34 +103,28 @@ function insertBatches(
   return putInOrder(layout, set, bytes, change)
 }
 
-function setValue(layout: Layout, edit: EditOf<'set'>, dropped: Set<string>): Uint8Array {
+function setValue(layout: Layout, edit: EditOf<'set'>, report: EditReport): Uint8Array {
   const row = layout.row(edit.path)
   const startsRecords = row > 0 && isRecordSet(layout.shape(row)) && recordSetBytes(layout, row) === null
   if (startsRecords && edit.value instanceof Uint8Array) return insertBatches(layout, row, 0, [edit.value])
   const content =
-    row > 0 && typeof edit.value === 'number' ? convertContent(layout, row, edit.value, dropped) : undefined
+    row > 0 && typeof edit.value === 'number' ? convertContent(layout, row, edit.value, report) : undefined
   if (!content) return spliceEdit(layout, edit)
   const { carrier } = content
   if (carrier === 0) return content.bytes
   const bytes = spliceEdit(layout, { op: 'set', path: layout.path(carrier), value: content.bytes })
-  return layout.shape(carrier).name === 'key' ? followKey(layout, carrier, content.bytes, bytes, dropped) : bytes
+  return layout.shape(carrier).name === 'key' ? followKey(layout, carrier, content.bytes, bytes, report) : bytes
 }
 
 /** A key of another type needs a value of another format. A tombstone stays one. */
-function followKey(
-  layout: Layout,
-  keyRow: number,
-  key: Uint8Array,
-  bytes: Uint8Array,
-  dropped: Set<string>,
-): Uint8Array {
+function followKey(layout: Layout, keyRow: number, key: Uint8Array, bytes: Uint8Array, report: EditReport): Uint8Array {
   const formats = recordFormatsAt(layout, keyRow)
   const valueRow = fieldRow(layout, layout.parent(keyRow), 'value')
   if (!formats || valueRow < 0 || layout.content(valueRow) === null) return bytes
   const { format: oldFormat, carries } = layout.shape(valueRow)
   const format = formats.value(keyTypeOf(formats, key), key)
   if (!format || format.name === oldFormat) return bytes
-  if (layout.end(valueRow) > layout.start(valueRow)) dropped.add(carries ?? 'value')
+  if (layout.end(valueRow) > layout.start(valueRow)) report.dropped.add(carries ?? 'value')
   return spliceEdit(layout.subject.read(bytes), {
     op: 'set',
     path: layout.path(valueRow),

@@ -1,7 +1,8 @@
 // @module-tag slow
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import {
   applyEdit,
+  convertExactly,
   decodeFrame,
   encodeFrame,
   getApi,
@@ -10,12 +11,15 @@ import {
   listApis,
   sampleValue,
   SIDES,
+  utf8Encode,
   valueOf,
   type Side,
   type StructValue,
 } from '../../index.ts'
+import { encodeBatch } from '../../records/encode.ts'
 import { someApis, TEST_ALL } from '../../testdata/runs.ts'
-import { changeVersion, type VersionChange, type VersionedFrame } from './change-version.ts'
+import { changeVersion, type VersionChange } from './change-version.ts'
+import type { VersionedFrame } from './edit-history.ts'
 
 const KINDS = TEST_ALL ? (['populated', 'nulls', 'defaults', 'smallest'] as const) : (['populated'] as const)
 
@@ -86,4 +90,131 @@ test('a tagged field counts as dropped only if it was sent', () => {
   const partition = { currentLeader: { leaderId: 1, leaderEpoch: 2 } }
   const { dropped } = change(encode(12, { responses: [{ topic: 'orders', partitions: [partition] }] }), 11)
   expect(dropped).toEqual(['CurrentLeader'])
+})
+
+describe.each([1, 3, 500])('with %i partitions', (count) => {
+  const { encode, change, body } = messageOf('Fetch')
+  const partitions = Array.from({ length: count + 1 }, (_, partition) => ({
+    partition,
+    currentLeaderEpoch: 111 + partition,
+  }))
+  const withPartitions = (list: readonly StructValue[], topic = 'mine') => ({ topics: [{ topic, partitions: list }] })
+  const inV8 = (list: readonly StructValue[], topic?: string) =>
+    withPartitions(
+      list.map(({ currentLeaderEpoch: _, ...shown }) => shown),
+      topic,
+    )
+  const down = change(encode(11, withPartitions(partitions)), 8)
+
+  test('an epoch returns to its own partition after a removal, a move and an edit', () => {
+    const rest = partitions
+      .slice(1)
+      .toReversed()
+      .map((one) => ({ ...one, fetchOffset: 5n }))
+    const up = change(encode(8, inV8(rest)), 11, down)
+    expect(body(up)).toMatchObject(withPartitions(rest))
+    expect([up.dropped, up.givenUp, up.filled]).toEqual([[], [], []])
+  })
+
+  test('a renamed topic gives its epochs up, and the next step names them once', () => {
+    const next = change(encode(8, inV8(partitions, 'other')), 7, down)
+    expect([next.dropped, next.givenUp]).toEqual([[], ['CurrentLeaderEpoch']])
+    const up = change(encode(7, { ...inV8(partitions, 'other'), maxWaitMs: 5 }), 11, next)
+    expect(body(up)).toMatchObject(
+      withPartitions(
+        partitions.map((one) => ({ ...one, currentLeaderEpoch: -1 })),
+        'other',
+      ),
+    )
+    expect([up.givenUp, up.steps.length]).toEqual([[], 1])
+  })
+
+  test('a made-up id is named as long as it is there, and is no loss', () => {
+    const up = change(encode(12, withPartitions(partitions)), 13)
+    const edited = encode(13, { ...(body(up) as StructValue), maxWaitMs: 5 })
+    const standIn = [{ name: 'TopicId', source: 'stand-in' }]
+    expect([up.filled, change(edited, 14, up).filled]).toEqual([standIn, standIn])
+    expect(change(edited, 12, up)).toMatchObject({ dropped: [], givenUp: [], filled: [] })
+  })
+})
+
+test('edited records name the headers that cannot return, and the others get theirs back', () => {
+  const { encode, change, body } = messageOf('Produce')
+  const batch = (key: string, magic: 1 | 2 = 2) => {
+    const headers = magic === 2 ? [{ key: 'trace', value: null }] : []
+    return encodeBatch({ magic, records: [{ key: utf8Encode(key), value: null, headers }] })
+  }
+  const withRecords = (...sets: Uint8Array[]) => ({
+    topicData: [{ name: 'mine', partitionData: sets.map((records, index) => ({ index, records })) }],
+  })
+  const down = change(encode(3, withRecords(batch('a'), batch('b'))), 2)
+  const { topicData } = body(down) as ReturnType<typeof withRecords>
+  const up = change(encode(2, withRecords(batch('c', 1), topicData[0]!.partitionData[1]!.records)), 9, down)
+  expect([down.dropped, up.dropped, up.givenUp]).toEqual([['record headers'], [], ['record headers']])
+  expect(body(up)).toMatchObject({ topicData: [{ partitionData: [{}, { records: batch('b') }] }] })
+})
+
+test.each<[string, Side, number, StructValue, number, string[]]>([
+  ['LeaveGroup', 'request', 3, { members: [] }, 2, ['an empty Members array']],
+  ['FindCoordinator', 'request', 4, { coordinatorKeys: ['a', 'b'] }, 3, ['more than one of CoordinatorKeys']],
+  ['OffsetFetch', 'request', 2, { topics: null }, 1, ['null in Topics']],
+  ['DeleteTopics', 'request', 6, { topics: [{ name: null }, { name: 'a' }] }, 5, ['null in Name']],
+  ['Fetch', 'request', 11, { rackId: '' }, 4, []],
+])('%s names what it cannot carry (%#)', (name, side, from, body, to, dropped) => {
+  const { encode, change } = messageOf(name, side)
+  expect(change(encode(from, body), to).dropped).toEqual(dropped)
+})
+
+const inPartition = (partition: StructValue) => ({ topics: [{ partitions: [partition] }] })
+const inConfig = (config: StructValue, resourceType = 2) => ({ results: [{ resourceType, configs: [config] }] })
+
+test.each<[string, Side, number, StructValue, number, StructValue, string]>([
+  ['JoinGroup', 'request', 0, { sessionTimeoutMs: 9 }, 5, { rebalanceTimeoutMs: 9 }, 'RebalanceTimeoutMs'],
+  ['ListConfigResources', 'request', 0, {}, 1, { resourceTypes: [16] }, 'ResourceTypes'],
+  ['ListOffsets', 'response', 0, inPartition({ oldStyleOffsets: [7n] }), 1, inPartition({ offset: 7n }), 'Offset'],
+  [
+    'ListOffsets',
+    'response',
+    1,
+    inPartition({ offset: 7n }),
+    0,
+    inPartition({ oldStyleOffsets: [7n] }),
+    'OldStyleOffsets',
+  ],
+  ['DescribeConfigs', 'response', 0, inConfig({ isDefault: false }), 1, inConfig({ configSource: 1 }), 'ConfigSource'],
+  ['DescribeConfigs', 'response', 1, inConfig({ configSource: 5 }), 0, inConfig({ isDefault: true }), 'IsDefault'],
+  [
+    'OffsetFetch',
+    'response',
+    1,
+    inPartition({ committedOffset: -1n, errorCode: 16 }),
+    5,
+    { errorCode: 16 },
+    'ErrorCode',
+  ],
+])('%s derives a value and names it (%#)', (name, side, from, before, to, after, field) => {
+  const { encode, change, body, decode } = messageOf(name, side)
+  const result = change(encode(from, before), to)
+  expect(body(result)).toMatchObject(after)
+  expect(result).toMatchObject({ dropped: [], filled: [{ name: field, source: 'derived' }] })
+  expect(convertExactly(decode(encode(from, before)), to)).toMatchObject({ bytes: result.bytes })
+})
+
+test('a value that returns is not called derived, and one that no rule gives is named', () => {
+  const { encode, change, body, decode } = messageOf('DescribeConfigs', 'response')
+  const down = change(encode(1, inConfig({ configSource: 2 })), 0)
+  const up = change(encode(0, { ...inConfig({}), throttleTimeMs: 5 }), 2, down)
+  expect([body(up), up.filled]).toMatchObject([inConfig({ configSource: 2 }), []])
+  const ofLogger = encode(0, inConfig({}, 8))
+  expect(change(ofLogger, 1).filled).toEqual([{ name: 'ConfigSource', source: 'unknown' }])
+  expect(convertExactly(decode(ofLogger), 1)).toEqual({ unknown: '.body.results[].configs[].configSource' })
+})
+
+test('what was set aside outlasts a broken frame that a step could not convert', () => {
+  const { encode, change, body } = messageOf('Heartbeat')
+  const down = change(encode(4, { groupInstanceId: 'mine' }), 2)
+  const failed = change({ version: 2, bytes: down.bytes.slice(0, -1) }, 1, down)
+  const back = change(failed, 2, failed)
+  expect([failed.failed, back.bytes]).toEqual([true, down.bytes.slice(0, -1)])
+  expect(body(change(encode(2, { groupId: 'new' }), 4, back))).toMatchObject({ groupInstanceId: 'mine' })
 })

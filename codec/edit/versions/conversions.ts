@@ -1,125 +1,210 @@
-/** Converts between versions of a message that express the same thing in other fields or with other values. */
-import { ZERO_UUID } from '../../bytes/uuid.ts'
+/**
+ * Converts between versions of a message that express the same thing in other fields or with other values. The schemas
+ * do not say so; Kafka's Java classes do it when they read an old layout, or write it.
+ */
+import { ERROR } from '../../catalog/api-keys.ts'
 import type { StructValue, Value } from '../../schema/types.ts'
-import { isArrayValue, isSameValue, isStructValue, type MemberValue } from './carry-over.ts'
+import { isArrayValue, isSameValue, isStructValue, type Loss, type MemberValue } from './carry-over.ts'
 
 type StructFields = Readonly<Record<string, MemberValue>>
 
-/** Each direction returns the fields that it changes; undefined removes one. What the older version has no room for stays. */
-interface Conversion {
-  readonly up: (struct: StructFields) => StructFields
-  readonly down: (struct: StructFields) => StructFields
+/** A field that clients need, and why no rule can give it a value. */
+export interface Underivable {
+  readonly name: string
+  readonly reason: 'lost-value' | 'unknown-value'
+  readonly path: string
 }
 
-const elementsOf = (value: MemberValue): readonly Value[] => (isArrayValue(value) ? value : [])
+/** What a conversion did besides moving values. */
+export interface Notes {
+  /** By the name of a new field: what its value is derived from. */
+  readonly derived: Map<string, string>
+  /** What a rule knows about the loss of the value at a path. */
+  loss?: Pick<Loss, 'path'> & Partial<Loss>
+  underivable?: Underivable
+}
+
+/** Each direction returns the fields that it sets. The old ones stay, and the new version's schema ignores them. */
+interface Conversion {
+  readonly up: (struct: StructFields, notes: Notes) => StructFields
+  readonly down: (struct: StructFields, notes: Notes) => StructFields
+}
+
+export const elementsOf = (value: MemberValue): readonly Value[] => (isArrayValue(value) ? value : [])
 const fieldsOf = (value: MemberValue): StructFields => (isStructValue(value) ? value : {})
-const toStruct = (fields: StructFields): StructValue =>
-  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as StructValue
+export const structsIn = (value: MemberValue): readonly StructFields[] => elementsOf(value).map(fieldsOf)
 
 /** Fields move into the first element of `array`. A pair has the old and the new key. */
 function batched(array: string, ...keys: readonly (string | readonly [string, string])[]): Conversion {
   const pairs = keys.map((key) => (typeof key === 'string' ? ([key, key] as const) : key))
   return {
-    up(struct) {
-      const [first, ...others] = elementsOf(struct[array])
-      const moved = toStruct({
-        ...fieldsOf(first),
-        ...Object.fromEntries(pairs.map(([old, key]) => [key, struct[old]])),
-      })
-      if (first === undefined && isSameValue(moved, {})) return {}
-      return { ...Object.fromEntries(pairs.map(([old]) => [old, undefined])), [array]: [moved, ...others] }
-    },
-    down(struct) {
-      const [first, ...others] = elementsOf(struct[array])
-      const rest = toStruct({ ...fieldsOf(first), ...Object.fromEntries(pairs.map(([, key]) => [key, undefined])) })
-      const moved = Object.fromEntries(pairs.map(([old, key]) => [old, fieldsOf(first)[key]]))
-      return { ...moved, [array]: first === undefined ? struct[array] : [rest, ...others] }
-    },
+    up: (struct) => ({ [array]: [Object.fromEntries(pairs.map(([old, key]) => [key, struct[old]])) as StructValue] }),
+    down: (struct) => Object.fromEntries(pairs.map(([old, key]) => [old, structsIn(struct[array])[0]?.[key]])),
   }
 }
 
-/** An array of values becomes an array of structs, which have the value under `key`. */
-const wrapped = (old: string, array: string, key: string, added: StructFields = {}): Conversion => ({
-  up: (struct) => ({
-    [old]: undefined,
-    [array]: elementsOf(struct[old]).map((value, i) => {
-      const known = elementsOf(struct[array]).map(fieldsOf)
-      const same = [known[i], ...known].find((element) => element?.[key] === value)
-      return toStruct({ ...added, ...same, [key]: value })
-    }),
-  }),
-  down: (struct) => ({ [old]: elementsOf(struct[array]).map((element) => (fieldsOf(element)[key] ?? null) as Value) }),
+/** An array of values becomes an array of structs, which have the value under `key`. Only a name can be null there. */
+const wrapped = (old: string, array: string, key: string): Conversion => ({
+  up: (struct) => ({ [array]: elementsOf(struct[old]).map((value) => ({ [key]: value })) }),
+  down: (struct) => ({ [old]: structsIn(struct[array]).map((element) => (element[key] ?? '') as Value) }),
 })
 
 /** Applies a conversion to each element of an array. */
 function inEach(array: string, conversion: Conversion): Conversion {
-  const apply = (convert: Conversion['up']) => (struct: StructFields) => ({
-    [array]: elementsOf(struct[array])
-      .map(fieldsOf)
-      .map((element) => toStruct({ ...element, ...convert(element) })),
-  })
+  const apply =
+    (convert: Conversion['up']): Conversion['up'] =>
+    (struct, notes) => ({
+      [array]: structsIn(struct[array]).map((element) => ({ ...element, ...convert(element, notes) }) as StructValue),
+    })
   return { up: apply(conversion.up), down: apply(conversion.down) }
 }
 
-/**
- * Metadata v0 cannot request zero topics. This extra key records that intent, and its text appears among the dropped
- * fields.
- */
-const NO_TOPICS = '"no topics" (an empty Topics array means all)'
+/** A field of one version and the field of the next that says the same in another way. */
+const replaced = (old: string, name: string, { up, down }: Conversion): Conversion => ({
+  up(struct, notes) {
+    notes.derived.set(name, old)
+    return up(struct, notes)
+  },
+  down(struct, notes) {
+    notes.derived.set(old, name)
+    return down(struct, notes)
+  },
+})
+
+/** `OffsetFetchResponse` takes any other error of a partition for that of the group. */
+const PARTITION_ERRORS: readonly unknown[] = [
+  undefined,
+  0,
+  ERROR.UNKNOWN_TOPIC_OR_PARTITION,
+  ERROR.TOPIC_AUTHORIZATION_FAILED,
+]
+
+/** Before v2, each partition repeats the error of its group. Later versions have it once, and no topics. */
+const GROUP_ERROR: Conversion = {
+  up({ topics }, notes) {
+    const partitions = structsIn(topics).flatMap((topic) => structsIn(topic.partitions))
+    const errorCode = partitions.find((one) => !PARTITION_ERRORS.includes(one.errorCode))?.errorCode
+    if (errorCode === undefined) return {}
+    // A client does not read the partitions beside a group's error.
+    const unread = [
+      partitions.some((one) => one.errorCode !== errorCode) && 'ErrorCode',
+      partitions.some((one) => one.committedOffset !== -1n) && 'CommittedOffset',
+      partitions.some((one) => one.metadata !== null && one.metadata !== '') && 'Metadata',
+    ].find((name) => name !== false)
+    if (unread !== undefined) {
+      notes.underivable = { name: 'ErrorCode', reason: 'lost-value', path: `body.Topics[].Partitions[].${unread}` }
+      return {}
+    }
+    notes.derived.set('ErrorCode', 'the partitions, which it replaces')
+    notes.loss = { path: 'body.Topics', isImplied: true }
+    return { errorCode, topics: [] }
+  },
+  down: () => ({}),
+}
+
+const DEFAULT_CONFIG = 5
+/** By resource type: TOPIC_CONFIG for a topic, and STATIC_BROKER_CONFIG for a broker. */
+const OWN_SOURCES: ReadonlyMap<unknown, number> = new Map([
+  [2, 1],
+  [4, 4],
+])
+
+/** As `DescribeConfigsResponse` of Kafka 3.9 reads v0. The admin client throws on the sources -1 and UNKNOWN. */
+const CONFIG_SOURCE: Conversion = {
+  up: ({ resourceType, configs }, notes) => ({
+    configs: structsIn(configs).map((config) => {
+      const configSource = config.isDefault === true ? DEFAULT_CONFIG : OWN_SOURCES.get(resourceType)
+      if (configSource === undefined)
+        notes.underivable = {
+          name: 'ConfigSource',
+          reason: 'unknown-value',
+          path: 'body.Results[].Configs[].ConfigSource',
+        }
+      return { ...config, configSource } as StructValue
+    }),
+  }),
+  down: ({ configs }) => ({
+    configs: structsIn(configs).map((one) => ({ ...one, isDefault: one.configSource === DEFAULT_CONFIG })),
+  }),
+}
+
 const UPGRADE = 1
 const SAFE_DOWNGRADE = 2
 
-/** By message: the first version with the new form. */
-const CONVERSIONS: Readonly<Record<string, readonly [since: number, Conversion]>> = {
-  MetadataRequest: [
+/** Each has the first version with the new form. Those of one message are in the order of their versions. */
+const CONVERSIONS: readonly (readonly [message: string, since: number, Conversion])[] = [
+  [
+    'MetadataRequest',
     1,
     {
-      up: (body) => ({
-        topics: isSameValue(body.topics, []) && !body[NO_TOPICS] ? null : body.topics,
-        [NO_TOPICS]: undefined,
-      }),
-      down: ({ topics }) => ({ topics: topics ?? [], [NO_TOPICS]: isSameValue(topics, []) || undefined }),
-    },
-  ],
-  // KIP-903
-  FetchRequest: [
-    15,
-    {
-      up: ({ replicaId, replicaState }) => ({
-        replicaId: undefined,
-        replicaState: toStruct({ replicaEpoch: -1n, ...fieldsOf(replicaState), replicaId }),
-      }),
-      down: ({ replicaState }) => {
-        const { replicaId = -1, replicaEpoch = -1n } = fieldsOf(replicaState)
-        return { replicaId, replicaState: replicaEpoch === -1n ? undefined : replicaState }
+      up: ({ topics }) => ({ topics: isSameValue(topics, []) ? null : topics }),
+      down({ topics }, notes) {
+        notes.loss = { path: 'body.Topics', name: '"no topics" (an empty Topics array means all)' }
+        return { topics: topics ?? [] }
       },
     },
   ],
-  AlterPartitionRequest: [3, inEach('topics', inEach('partitions', wrapped('newIsr', 'newIsrWithEpochs', 'brokerId')))],
-  // KIP-699
-  FindCoordinatorRequest: [
-    4,
+  // KIP-903
+  [
+    'FetchRequest',
+    15,
     {
-      up: ({ key, coordinatorKeys }) => ({
-        key: undefined,
-        coordinatorKeys: [...(typeof key === 'string' ? [key] : []), ...elementsOf(coordinatorKeys)],
-      }),
-      down: ({ coordinatorKeys }) => ({
-        key: elementsOf(coordinatorKeys)[0],
-        coordinatorKeys: elementsOf(coordinatorKeys).slice(1),
-      }),
+      up: ({ replicaId }) => ({ replicaState: { replicaId } as StructValue }),
+      down: ({ replicaState }) => ({ replicaId: fieldsOf(replicaState).replicaId }),
     },
   ],
-  FindCoordinatorResponse: [4, batched('coordinators', 'nodeId', 'host', 'port', 'errorCode', 'errorMessage')],
+  [
+    'AlterPartitionRequest',
+    3,
+    inEach('topics', inEach('partitions', wrapped('newIsr', 'newIsrWithEpochs', 'brokerId'))),
+  ],
+  // KIP-79
+  [
+    'ListOffsetsResponse',
+    1,
+    inEach(
+      'topics',
+      inEach(
+        'partitions',
+        replaced('OldStyleOffsets', 'Offset', {
+          up: ({ oldStyleOffsets }) => ({ offset: elementsOf(oldStyleOffsets)[0] ?? -1n }),
+          down: ({ offset }) => ({ oldStyleOffsets: typeof offset === 'bigint' && offset !== -1n ? [offset] : [] }),
+        }),
+      ),
+    ),
+  ],
+  // KIP-699
+  [
+    'FindCoordinatorRequest',
+    4,
+    {
+      up: ({ key }) => ({ coordinatorKeys: [typeof key === 'string' ? key : ''] }),
+      down: ({ coordinatorKeys }) => ({ key: elementsOf(coordinatorKeys)[0] }),
+    },
+  ],
+  ['FindCoordinatorResponse', 4, batched('coordinators', 'nodeId', 'host', 'port', 'errorCode', 'errorMessage')],
+  ['OffsetFetchResponse', 2, GROUP_ERROR],
   // KIP-709
-  OffsetFetchRequest: [8, batched('groups', 'groupId', 'topics')],
-  OffsetFetchResponse: [8, batched('groups', 'topics', 'errorCode')],
+  ['OffsetFetchRequest', 8, batched('groups', 'groupId', 'topics')],
+  ['OffsetFetchResponse', 8, batched('groups', 'topics', 'errorCode')],
+  // "No protocol" is null from v7 on, and "" before.
+  [
+    'JoinGroupResponse',
+    7,
+    {
+      up: ({ protocolName }) => (protocolName === '' ? { protocolName: null } : {}),
+      down: ({ protocolName }) => (protocolName === null ? { protocolName: '' } : {}),
+    },
+  ],
   // KIP-345
-  LeaveGroupRequest: [3, batched('members', 'memberId')],
+  ['LeaveGroupRequest', 3, batched('members', 'memberId')],
   // KIP-516
-  DeleteTopicsRequest: [6, wrapped('topicNames', 'topics', 'name', { topicId: ZERO_UUID })],
+  ['DeleteTopicsRequest', 6, wrapped('topicNames', 'topics', 'name')],
+  // KIP-226
+  ['DescribeConfigsResponse', 1, inEach('results', replaced('IsDefault', 'ConfigSource', CONFIG_SOURCE))],
   // KIP-890
-  AddPartitionsToTxnRequest: [
+  [
+    'AddPartitionsToTxnRequest',
     4,
     batched(
       'transactions',
@@ -129,31 +214,39 @@ const CONVERSIONS: Readonly<Record<string, readonly [since: number, Conversion]>
       ['v3AndBelowTopics', 'topics'],
     ),
   ],
-  AddPartitionsToTxnResponse: [4, batched('resultsByTransaction', ['resultsByTopicV3AndBelow', 'topicResults'])],
+  ['AddPartitionsToTxnResponse', 4, batched('resultsByTransaction', ['resultsByTopicV3AndBelow', 'topicResults'])],
   // KIP-853
-  EndQuorumEpochRequest: [
+  [
+    'EndQuorumEpochRequest',
     1,
     inEach('topics', inEach('partitions', wrapped('preferredSuccessors', 'preferredCandidates', 'candidateId'))),
   ],
   // KIP-778
-  UpdateFeaturesRequest: [
+  [
+    'UpdateFeaturesRequest',
     1,
-    inEach('featureUpdates', {
-      up: ({ allowDowngrade, upgradeType }) => ({
-        allowDowngrade: undefined,
-        upgradeType: allowDowngrade ? (upgradeType ?? SAFE_DOWNGRADE) : UPGRADE,
+    inEach(
+      'featureUpdates',
+      replaced('AllowDowngrade', 'UpgradeType', {
+        up: ({ allowDowngrade }) => ({ upgradeType: allowDowngrade === true ? SAFE_DOWNGRADE : UPGRADE }),
+        down: ({ upgradeType = UPGRADE }) => ({ allowDowngrade: upgradeType !== UPGRADE }),
       }),
-      down: ({ upgradeType }) => ({
-        allowDowngrade: upgradeType !== UPGRADE,
-        upgradeType: upgradeType === UPGRADE || upgradeType === SAFE_DOWNGRADE ? undefined : upgradeType,
-      }),
-    }),
+    ),
   ],
-}
+]
+
+const listCrossed = (message: string, from: number, to: number) =>
+  CONVERSIONS.filter(([name, since]) => name === message && from < since !== to < since)
+
+/** Whether the two versions express something in different ways. */
+export const isConverted = (message: string, from: number, to: number): boolean =>
+  listCrossed(message, from, to).length > 0
 
 /** The body of a message, with its values in the fields where version `to` expects them. */
-export function convertBody(message: string, body: StructValue, from: number, to: number): StructValue {
-  const [since = 0, conversion] = CONVERSIONS[message] ?? []
-  if (!conversion || from < since === to < since) return body
-  return toStruct({ ...body, ...(to > from ? conversion.up(body) : conversion.down(body)) })
+export function convertBody(message: string, body: StructValue, from: number, to: number, notes: Notes): StructValue {
+  const crossed = listCrossed(message, from, to)
+  return (to > from ? crossed : crossed.toReversed()).reduce(
+    (old, [, , { up, down }]) => ({ ...old, ...(to > from ? up : down)(old, notes) }) as StructValue,
+    body,
+  )
 }

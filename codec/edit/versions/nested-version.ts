@@ -10,7 +10,6 @@ import { partOf } from '../../frame/value-of.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { messageOfShape } from '../../layout/shape.ts'
 import { encodeBody } from '../../message/encode.ts'
-import { emptyStruct } from '../../message/sample.ts'
 import { structValue } from '../../message/value.ts'
 import { hasVersionInBody } from '../../nested/catalog-formats.ts'
 import { decodeNested } from '../../nested/decode-nested.ts'
@@ -20,9 +19,8 @@ import { resolveMessage } from '../../schema/resolve.ts'
 import type { MessageSchema, ResolvedMessage, StructValue } from '../../schema/types.ts'
 import { inRange } from '../../schema/versions.ts'
 import { encodeNode } from '../encode-node.ts'
-import { sampleValue } from '../samples.ts'
-import { carryOver } from './carry-over.ts'
-import { changeVersion } from './change-version.ts'
+import { changeVersion, type Filling } from './change-version.ts'
+import { convertStruct, withoutImplied } from './convert-values.ts'
 
 /** A row whose value says how the bytes around it are read. */
 interface Lead {
@@ -64,27 +62,28 @@ export function formatOf(layout: Layout, carrier: number): NestedFormat | undefi
 const contentOf = (layout: Layout, carrier: number): Uint8Array =>
   carrier === 0 ? layout.bytes : layout.content(carrier)!
 
+/** Receives the names of the values that an edit loses, and the new fields that are not at their defaults. */
+export interface EditReport {
+  readonly dropped: Set<string>
+  readonly filled: Filling[]
+}
+
 export interface NewContent {
   readonly carrier: number
   readonly bytes: Uint8Array
 }
 
 /**
- * The nested content around `row` once that has this value; what it cannot hold is added to `dropped`. Undefined if the
+ * The nested content around `row` once that has this value; what that loses or makes up is added to `report`. Undefined if the
  * row leads nothing, the value names nothing known, or the content cannot be read: then only the number is written.
  */
-export function convertContent(
-  layout: Layout,
-  row: number,
-  value: number,
-  dropped: Set<string>,
-): NewContent | undefined {
+export function convertContent(layout: Layout, row: number, value: number, report: EditReport): NewContent | undefined {
   const lead = findLead(layout, row)
   if (!lead || value === layout.value(row)) return undefined
   // It throws for a number that does not fit, as a plain edit does.
   encodeNode(layout, row, value, layout.path(row))
   const isRequest = lead.kind === 'apiKey' || lead.kind === 'apiVersion'
-  const bytes = (isRequest ? convertRequest : convertStructure)(layout, row, lead, value, dropped)
+  const bytes = (isRequest ? convertRequest : convertStructure)(layout, row, lead, value, report)
   return bytes && { carrier: lead.carrier, bytes }
 }
 
@@ -122,7 +121,7 @@ function convertStructure(
   row: number,
   lead: Lead,
   value: number,
-  dropped: Set<string>,
+  report: EditReport,
 ): Uint8Array | undefined {
   const format = formatOf(layout, lead.carrier)
   if (!format) return undefined
@@ -137,31 +136,35 @@ function convertStructure(
   const old = readStructure(layout, row, lead, format)
   if (!old && lead.kind === 'version') return undefined
   const { field } = layout.shape(row)
-  const body = { ...(old && sentValues(old)), ...(field && { [field.key]: value }) }
+  const given = { ...(old && (structValue(old.tape, 0) as StructValue)), ...(field && { [field.key]: value }) }
   const leads = relabelled
     .children(0)
     .filter((child) => layout.shape(row).words !== undefined && isLeadRow(relabelled, child))
   const head = relabelled.bytes.subarray(0, leads.length === 0 ? 0 : relabelled.end(leads.at(-1)!))
-  return concat([head, encodeBody(message, carryOver(message, body, emptyStruct(message), dropped))])
+  const body = carryInto(message, old && messageOfShape(old.shape(0)), given, report)
+  return concat([head, encodeBody(message, body)])
+}
+
+/** `given` is a value of `old`, if that could be read. */
+function carryInto(
+  message: ResolvedMessage,
+  old: ResolvedMessage | undefined,
+  given: StructValue,
+  report: EditReport,
+): StructValue {
+  const { value, lost } = convertStruct(old ?? message, given, message)
+  for (const { name } of withoutImplied(lost)) report.dropped.add(name)
+  return value
 }
 
 const isLeadRow = (layout: Layout, row: number): boolean => layout.shape(row).words?.startsWith('value.') === true
-
-/** The fields of a structure, without the tagged ones that it does not send. */
-function sentValues(layout: Layout): StructValue {
-  const { tagged } = messageOfShape(layout.shape(0))!
-  const absent = new Set(tagged.filter(({ name }) => layout.row(name) < 0).map(({ key }) => key))
-  return Object.fromEntries(
-    Object.entries(structValue(layout.tape, 0) as StructValue).filter(([key]) => !absent.has(key)),
-  )
-}
 
 function convertRequest(
   layout: Layout,
   row: number,
   lead: Lead,
   value: number,
-  dropped: Set<string>,
+  report: EditReport,
 ): Uint8Array | undefined {
   const hasSize = lead.carrier === 0 && layout.subject.hasSize === true
   const content = contentOf(layout, lead.carrier)
@@ -170,8 +173,8 @@ function convertRequest(
   const [api, version] = [getApi(Number(layout.value(keyRow))), Number(layout.value(keyRow + 1))]
   const frame =
     lead.kind === 'apiKey'
-      ? changeApi(bytes, getApi(value), version, dropped)
-      : api && changeRequestVersion(bytes, api, version, value, dropped)
+      ? changeApi(bytes, getApi(value), version, report)
+      : api && changeRequestVersion(bytes, api, version, value, report)
   return hasSize ? frame : frame?.subarray(4)
 }
 
@@ -180,21 +183,22 @@ function changeRequestVersion(
   api: ApiInfo,
   from: number,
   to: number,
-  dropped: Set<string>,
+  report: EditReport,
 ): Uint8Array | undefined {
   if (!inRange(api.versions, to)) return undefined
   const change = changeVersion({ bytes, version: from }, { api, side: 'request', fallback: { bytes, version: to } })
   if (change.failed) return undefined
-  for (const name of change.dropped) dropped.add(name)
+  for (const name of change.dropped) report.dropped.add(name)
+  report.filled.push(...(change.filled ?? []))
   return change.bytes
 }
 
-/** Fields that both APIs have keep their values; the others come from the example. */
+/** Fields that both APIs have keep their values; the others get their defaults. */
 function changeApi(
   bytes: Uint8Array,
   api: ApiInfo | undefined,
   oldVersion: number,
-  dropped: Set<string>,
+  report: EditReport,
 ): Uint8Array | undefined {
   if (!api) return undefined
   const old = decodeFrame(bytes)
@@ -202,13 +206,9 @@ function changeApi(
   const schema = messageOf(api, 'request')
   const { correlationId = 0, clientId = '' } = (partOf(old, 'header') ?? {}) as StructValue
   const oldBody = partOf(old, 'body') as StructValue | undefined
-  if (!oldBody) dropped.add('a body that could not be read')
-  const body = carryOver(
-    resolveMessage(schema, version),
-    oldBody ?? {},
-    sampleValue(schema, version, 'example'),
-    dropped,
-  )
+  if (!oldBody) report.dropped.add('a body that could not be read')
+  const oldMessage = oldBody && messageOfShape(old.shape(old.row('body')))
+  const body = carryInto(resolveMessage(schema, version), oldMessage, oldBody ?? {}, report)
   return encodeFrame({ side: 'request', apiKey: api.apiKey, version, header: { correlationId, clientId }, body })
 }
 

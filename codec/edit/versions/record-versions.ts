@@ -6,26 +6,13 @@ import { encodeLoadedBatch } from '../../records/encode.ts'
 import { openLoadedBatches } from '../../records/opened-batches.ts'
 import { decodeRecordSet } from '../../records/record-set.ts'
 import { LOG_APPEND_TIME, type RecordBatch } from '../../records/value.ts'
-import type { StructValue } from '../../schema/types.ts'
 import { convertBatch } from '../record-format.ts'
 import { magicOf } from '../samples.ts'
-import { isArrayValue, isStructValue, type MemberValue } from './carry-over.ts'
 
 /** The first versions that can carry zstd (KIP-110). */
 const ZSTD_VERSIONS: Readonly<Record<string, number>> = { ProduceRequest: 7, FetchResponse: 10 }
 
 const CODEC_BITS = 7
-
-/** The body with each record set replaced by what `change` returns. */
-export function mapRecordSets(body: StructValue, change: (records: Uint8Array) => Uint8Array): StructValue {
-  const map = (value: MemberValue, key: string): MemberValue => {
-    if (key === 'records' && value instanceof Uint8Array) return change(value)
-    if (isArrayValue(value)) return value.map((element) => map(element, key)) as MemberValue
-    if (!isStructValue(value)) return value
-    return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, map(member, name)])) as StructValue
-  }
-  return map(body, '') as StructValue
-}
 
 interface RecordVersions {
   /** The name of the message. */
@@ -47,6 +34,7 @@ export function convertRecords(
   const firstWithZstd = ZSTD_VERSIONS[message] ?? 0
   const changesMagic = magic !== magicOf(message, from)
   const losesZstd = to < firstWithZstd && (from >= firstWithZstd || changesMagic)
+  if (!changesMagic && !losesZstd) return records
   const cursor = new BatchCursor().open(records, 0, records.length)
   let isAffected = false
   while (cursor.next())

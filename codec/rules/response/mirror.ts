@@ -2,6 +2,7 @@
 import { sameBytes } from '../../bytes/byte-arrays.ts'
 import { formatQuantity } from '../../bytes/quantities.ts'
 import { API } from '../../catalog/api-keys.ts'
+import { ECHOED_FIELDS } from '../../schema/identifying-fields.ts'
 import type { Field } from '../field.ts'
 import type { Pair, Report, RulesByField, StructRule } from './breach.ts'
 import { contentOf, exists, hasError, show, wrongValue } from './breach.ts'
@@ -161,9 +162,6 @@ export class SubjectMatcher {
     })
   }
 }
-
-/** The fields of the body that a response without an error repeats, if its request has them. */
-export const ECHOED_FIELDS: readonly string[] = ['MemberId', 'ProtocolType', 'EndpointType', 'ProtocolName']
 
 /** For a field of both bodies. Either side may leave it empty. */
 const echoes =
