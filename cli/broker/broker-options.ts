@@ -8,6 +8,7 @@ import { CERTIFICATE_HELP, checkTlsFiles, readTlsOptions, TLS_OPTIONS } from './
 import { type CommandConfig, readCommandConfig } from './command-config.ts'
 import { type Credentials, MECHANISMS } from './sasl.ts'
 import type { SenderOptions } from './sender.ts'
+import { decideTransport, findLoginRefusal } from './transport.ts'
 
 /** The default request.timeout.ms of Kafka's Java client. */
 const DEFAULT_TIMEOUT = '30s'
@@ -32,7 +33,7 @@ export const BROKER_HELP = [
     '--command-config FILE',
     `TLS and SASL settings, as Kafka's or librdkafka's properties. Or set\nWIRESCOPE_SASL_USERNAME, WIRESCOPE_SASL_PASSWORD and WIRESCOPE_SASL_MECHANISM\n(${MECHANISMS.join(', ')})`,
   ],
-  ['--tls', 'use TLS to the brokers'],
+  ['--tls', 'use TLS to the brokers, as SSL:// or SASL_SSL:// before the address does'],
   ...CERTIFICATE_HELP,
 ] as const
 
@@ -43,22 +44,27 @@ export async function readBrokerOptions(args: Arguments, io: Io): Promise<Sender
   const [named, alias] = [textOption(args, 'broker'), textOption(args, 'bootstrap-server')]
   if (named !== undefined && alias !== undefined)
     throw new UsageError('--bootstrap-server is an alias of --broker: give only one')
-  const [broker, ...others] = (named ?? alias)?.split(',').map(parseBrokerAddress) ?? []
+  const addresses = (named ?? alias)?.split(',') ?? []
+  const [broker, ...others] = addresses.map(parseBrokerAddress)
   if (!broker) throw new UsageError('--broker HOST:PORT is missing')
   if (others.length > 0) io.note(`Using only the first broker, ${formatBrokerAddress(broker)}. --node chooses another.`)
   const flags = await readTlsOptions(args, io)
   const file = textOption(args, 'command-config')
-  const config = file === undefined ? { tls: flags } : await readCommandConfig(file, flags, io)
-  const { tls } = config
+  const sources = { addresses, flags }
+  const config = file === undefined ? decideTransport(sources) : await readCommandConfig(file, sources, io)
+  const { tls, allowsCleartextLogin } = config
   if (tls)
     checkTlsFiles(tls, (part) =>
       file === undefined || flags?.[part] !== undefined ? `--${part}` : `the ${part} in ${file}`,
     )
   const credentials = resolveCredentials(config, io.env)
+  const refusal = findLoginRefusal(broker, { tls, allowsCleartextLogin, credentials })
+  if (refusal !== undefined) throw new UsageError(refusal)
   if (credentials?.mechanism === 'PLAIN' && !tls) io.note('SASL PLAIN without TLS sends the password unencrypted.')
   return {
     broker,
     tls,
+    allowsCleartextLogin,
     credentials,
     nodeId: integerOption(args, 'node', 0, 2 ** 31 - 1),
     allowsWrites: flagOption(args, 'allow-writes'),

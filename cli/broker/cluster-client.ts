@@ -4,8 +4,9 @@ import type { BrokerAddress, Cluster, ClusterNode, Misrouting, StructValue, Supp
 import { formatBrokerAddress } from './broker-link.ts'
 import { BrokerConnection, type ConnectionOptions, SendError } from './connection.ts'
 import { authenticate, type Credentials } from './sasl.ts'
+import { findLoginRefusal, type Transport } from './transport.ts'
 
-export interface ClusterOptions extends ConnectionOptions {
+export interface ClusterOptions extends ConnectionOptions, Transport {
   readonly broker: BrokerAddress
   readonly credentials?: Credentials | undefined
 }
@@ -42,11 +43,10 @@ export class ClusterClient {
 
   async connect(nodeId: number | undefined, signal: AbortSignal): Promise<BrokerConnection> {
     const { broker, credentials } = this.options
-    const connection = await BrokerConnection.open(
-      nodeId === undefined ? broker : await this.#findNode(nodeId, signal),
-      this.options,
-      signal,
-    )
+    const address = nodeId === undefined ? broker : await this.#findNode(nodeId, signal)
+    const refusal = findLoginRefusal(address, this.options)
+    if (refusal !== undefined) throw new SendError('refused', `${refusal}.`)
+    const connection = await BrokerConnection.open(address, this.options, signal)
     if (!credentials) return connection
     try {
       await authenticate(connection, credentials, signal)

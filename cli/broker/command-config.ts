@@ -4,11 +4,11 @@ import { readSettingsFile } from '../input/open-file.ts'
 import type { Io } from '../process/io.ts'
 import type { TlsOptions } from './broker-link.ts'
 import { explainConversion } from './tls-options.ts'
+import { decideTransport, type Transport, type TransportSources } from './transport.ts'
 import { UsageError } from '../process/command.ts'
 import { node } from '../process/node-modules.ts'
 
-export interface CommandConfig {
-  readonly tls?: TlsOptions | undefined
+export interface CommandConfig extends Transport {
   /** Undefined if the file has no security.protocol. */
   readonly usesSasl?: boolean | undefined
   readonly mechanism?: string | undefined
@@ -77,8 +77,8 @@ class Properties {
   }
 }
 
-/** `flags` have priority over the file. Throws UsageError, which never quotes a value. */
-export async function readCommandConfig(file: string, flags: TlsOptions | undefined, io: Io): Promise<CommandConfig> {
+/** The options have priority over the file. Throws UsageError, which never quotes a value. */
+export async function readCommandConfig(file: string, sources: TransportSources, io: Io): Promise<CommandConfig> {
   const text = await readSettingsFile(file, io)
   if (text === undefined) throw new UsageError(`${file} is binary, not a properties file`)
   const properties = new Properties(text)
@@ -86,14 +86,16 @@ export async function readCommandConfig(file: string, flags: TlsOptions | undefi
   if (protocol !== undefined && !PROTOCOLS.includes(protocol))
     throw new UsageError(`security.protocol in ${file} is not one of: ${PROTOCOLS.join(', ')}`)
   if (protocol === undefined && properties.unread.size === 0) io.note(`${file} has no security settings.`)
-  const usesTls = protocol?.endsWith('SSL') ?? [...properties.unread].some((key) => key.startsWith('ssl.'))
+  const hasTlsSettings = [...properties.unread].some((key) => key.startsWith('ssl.'))
+  const { tls, allowsCleartextLogin } = decideTransport({ ...sources, file: { name: file, protocol, hasTlsSettings } })
   const usesSasl = protocol?.startsWith('SASL')
   const [misspelt, meant] = properties.misspeltProtocol ?? []
   // Otherwise a password would go out without the TLS that the file asks for.
-  if (protocol === undefined && misspelt !== undefined && !usesTls && !flags && !/PLAINTEXT$/i.test(meant ?? ''))
+  if (protocol === undefined && misspelt !== undefined && !tls && !/PLAINTEXT$/i.test(meant ?? ''))
     throw new UsageError(`${file} has ${misspelt}, but no ${PROTOCOL_KEY}. Correct the name`)
   const config = {
-    tls: usesTls || flags ? await readTls(properties, flags ?? {}, io) : undefined,
+    tls: tls && (await readTls(properties, tls, io)),
+    allowsCleartextLogin,
     usesSasl,
     ...(usesSasl !== false && readSasl(properties)),
   }

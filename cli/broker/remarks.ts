@@ -3,7 +3,7 @@ import type { PeerCertificate } from 'node:tls'
 import type { TlsOptions } from './broker-link.ts'
 
 const UNTRUSTED = 'its certificate is not trusted. Pass its CA certificate with --ca'
-const WITHOUT_TLS = 'it does not seem to use TLS. If so, leave out --tls'
+const WITHOUT_TLS = 'it does not seem to use TLS. If so, leave out --tls, and SSL:// or SASL_SSL:// before the address'
 
 /** Other errors keep their own message. */
 const REASONS: Readonly<Record<string, string>> = {

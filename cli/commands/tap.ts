@@ -33,7 +33,7 @@ ${columns([
   ['--example', 'try it without a cluster: replays recorded traffic'],
   ['-p, --port N', 'the bootstrap port (default: a free one). Each broker gets a further port'],
   ['--listen ADDRESS', 'the address that clients connect to (default: 127.0.0.1)'],
-  ['--tls', 'use TLS to the brokers. Clients connect without it'],
+  ['--tls', 'use TLS to the brokers, as SSL:// or SASL_SSL:// does. Clients connect without it'],
   ...CERTIFICATE_HELP,
   ['--allow-remote', 'let other machines use the certificate of --cert'],
   ['--transparent', 'do not rewrite advertised addresses; clients bypass the tap after bootstrap'],

@@ -6,6 +6,7 @@ import { nodeMemory } from './forward/node-memory.ts'
 import type { TapOptions } from './forward/tap.ts'
 import { parseBrokerAddress } from '../broker/broker-address.ts'
 import { checkTlsFiles, readTlsOptions, TLS_OPTIONS } from '../broker/tls-options.ts'
+import { decideTransport, isLoopback } from '../broker/transport.ts'
 
 export const FORWARD_OPTIONS = {
   listen: { type: 'string' },
@@ -21,14 +22,15 @@ export async function forwardOptions(
   io: Io,
   example?: TapOptions['brokers'][number],
 ): Promise<TapOptions> {
-  const named = args.positionals.flatMap((text) => text.split(',')).map(parseBrokerAddress)
+  const addresses = args.positionals.flatMap((text) => text.split(','))
+  const named = addresses.map(parseBrokerAddress)
   if (example && named.length > 0) throw new UsageError('--example has a broker of its own')
   const brokers = example ? [example] : named
   if (brokers.length === 0)
     throw new UsageError('which broker? Name one or more: wirescope tap kafka-1:9092. Or try it with --example')
   const listen = textOption(args, 'listen') ?? '127.0.0.1'
   const port = integerOption(args, 'port', 1, 65535)
-  const tls = await readTlsOptions(args, io)
+  const { tls } = decideTransport({ addresses, flags: await readTlsOptions(args, io) })
   if (tls?.cert !== undefined && !isLoopback(listen) && !flagOption(args, 'allow-remote'))
     throw new UsageError(
       `anyone who can reach ${listen} could authenticate with the certificate of --cert. To allow that, add --allow-remote`,
@@ -47,5 +49,3 @@ export async function forwardOptions(
     ...(tls && { tls }),
   }
 }
-
-const isLoopback = (host: string): boolean => /^(?:localhost|127(?:\.\d+){3}|::1)$/i.test(host)

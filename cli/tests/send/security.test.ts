@@ -53,7 +53,7 @@ const ioWith = (config: string | Buffer): Partial<Io> => ({
   stopped: () => new Promise(() => undefined),
 })
 const read = (config: string | Buffer, env = {}, notes: string[] = []) =>
-  readBrokerOptions({ values: { broker: 'broker.test:1', 'command-config': 'config' }, positionals: [] }, {
+  readBrokerOptions({ values: { broker: '127.0.0.1:1', 'command-config': 'config' }, positionals: [] }, {
     ...ioWith(config),
     env,
     note: (text: string) => void notes.push(text),
