@@ -6,7 +6,12 @@ import { listFolder } from '../../cli/process/folders.mjs'
 import { hasSetting, settingOf } from '../../codec/analysis/findings/rules/settings.ts'
 import { type Setting, SETTINGS } from '../../codec/catalog/settings/client-names.ts'
 import type { SettingOwner } from '../../codec/catalog/settings/definition.ts'
-import { readKafkaDefinitions, readLibrdkafkaProperties, writeDefinitions } from './setting-definitions.ts'
+import {
+  readKafkaDefinitions,
+  readLibrdkafkaProperties,
+  writeBrokerConfigs,
+  writeDefinitions,
+} from './setting-definitions.ts'
 
 const definitions = readKafkaDefinitions()
 const namesOf = (owner: SettingOwner): string[] => definitions.filter((row) => row[0] === owner).map((row) => row[1])
@@ -90,6 +95,11 @@ it.each([
 it('the names that the unit tests know are those of this Kafka', async () => {
   const names = [...new Set(definitions.map((row) => row[1]))].sort()
   await expect(`${names.join('\n')}\n`).toMatchFileSnapshot('../../codec/testdata/vectors/setting-names.txt')
+})
+
+it('the catalog has the names and types of all configs of this broker', async () => {
+  const ofBrokers = definitions.filter(([owner]) => owner === 'broker')
+  await expect(writeBrokerConfigs(ofBrokers)).toMatchFileSnapshot('../../codec/catalog/settings/broker-configs.ts')
 })
 
 it('the table of settings has the definitions of this Kafka and librdkafka', async () => {
