@@ -1,7 +1,14 @@
 /** The compressed rows of a document whose content is open: decompressed here or by a worker, and again after each edit. */
 import type { StoreApi } from 'zustand/vanilla'
 import { loadCode } from '../ui/load-code.ts'
-import { decompress, isCompressed, openCompressed, type Decompress, type Layout } from '../../codec/index.ts'
+import {
+  decompress,
+  isCompressed,
+  loadCodecsIn,
+  openCompressed,
+  type Decompress,
+  type Layout,
+} from '../../codec/index.ts'
 import { decompressInWorker } from '../workers/run-job.ts'
 
 /** The content of a compressed row, as rows over bytes of its own. */
@@ -130,7 +137,7 @@ export function createRowOpener<T extends RowsState>(
       change(path, { limit, isAutomatic: false })
       await open(path)
     },
-    openSmall() {
+    async openSmall() {
       const { layout, opened } = store.getState()
       const small = findSmallRows(layout)
       const limit = Math.min(MIN_WORKER_CONTENT_BYTES, Math.floor(MAX_AUTOMATIC.contentBytes / small.length))
@@ -139,7 +146,8 @@ export function createRowOpener<T extends RowsState>(
         .map((path) => ({ path, layout: null, opening: true, failed: null, limit, isAutomatic: true }))
       if (added.length > 0) put([...opened, ...added])
       for (const { path } of added) void run(path)
-      return settled()
+      // The secrets of a batch that stays closed are found without waiting.
+      await Promise.all([settled(), loadCodecsIn(layout).catch(() => undefined)])
     },
     close: decline,
     refresh() {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import {
   encodeFrame,
+  findTextSecrets,
   getApi,
   sampleValue,
   getMessage,
-  textHasSecrets,
   utf8Encode,
   type Value,
 } from '../../codec/index.ts'
@@ -56,7 +56,7 @@ describe('a document', () => {
     ['ssl.keystore.password', true],
     ['listener.name.internal.plain.sasl.jaas.config', true],
     ['ssl.keystore.key', true],
-    ['retention.ms', false],
+    ['log.retention.ms', false],
   ])('has secrets where the configuration %s is set: %s', (name, expected) => {
     const resources = [{ resourceType: 4, resourceName: '1', configs: [{ name, value: 'x' }] }]
     expect(hasSecrets('AlterConfigs', request('AlterConfigs', { resources }))).toBe(expected)
@@ -74,7 +74,7 @@ describe('a text', () => {
     'sasl.jaas.config = org.apache.kafka.common.security.plain.PlainLoginModule required',
     '{"password": "hunter2"}',
     'client.secret: abc',
-  ])('has secrets: %s', (text) => expect(textHasSecrets(text)).toBe(true))
+  ])('has secrets: %s', (text) => expect(findTextSecrets(text)).not.toEqual([]))
 
   it.each([
     'ssl.key.password = null',
@@ -82,5 +82,5 @@ describe('a text', () => {
     'password: ********',
     '00000010 0012 0003 00000001 0003 6c6162',
     'sasl.login.refresh.window.factor = 0.8',
-  ])('has none: %s', (text) => expect(textHasSecrets(text)).toBe(false))
+  ])('has none: %s', (text) => expect(findTextSecrets(text)).toEqual([]))
 })

@@ -1,20 +1,43 @@
 /** The secrets of a document: with any it is not stored, and what leaves the page has them masked. */
-import { findSecrets, hasSecrets, maskBytes, type Range } from '../../codec/index.ts'
+import {
+  findMarkedSecrets,
+  findSecrets,
+  type Layout,
+  maskBytes,
+  type Range,
+  type Secrecy,
+  secrecyOf,
+  secrecyOfLayout,
+  strongestOf,
+} from '../../codec/index.ts'
 import type { DocumentState } from './byte-document.ts'
 
-/** Whether a document holds secrets, in what is open of its compressed rows too. */
-export const documentHasSecrets = ({ layout, formats, opened }: DocumentState): boolean =>
-  // A SASL format that the user chose counts too: it can be in a compressed row that is closed by now.
-  [...formats.values()].some((format) => format.startsWith('sasl')) ||
-  hasSecrets(layout) ||
-  opened.some((row) => row.layout !== null && hasSecrets(row.layout))
+const openedLayouts = ({ opened }: DocumentState): Layout[] => opened.flatMap((row) => row.layout ?? [])
 
-/** The secret bytes of the document, or of one of its opened rows. */
+/** Why something of a document is masked, in what is open of its compressed rows too. */
+export function documentSecrecy(state: DocumentState): Secrecy | undefined {
+  // A SASL format that the user chose counts too: it can be in a compressed row that is closed by now.
+  if ([...state.formats.values()].some((format) => format.startsWith('sasl'))) return 'secret'
+  return strongestOf([state.layout, ...openedLayouts(state)].map(secrecyOfLayout))
+}
+
+export const documentHasSecrets = (state: DocumentState): boolean => documentSecrecy(state) !== undefined
+
+/** The secret bytes of the document, or of one of its opened rows. Closed batches are opened for it. */
 export const documentSecrets = (state: DocumentState, layout = state.layout): Range[] =>
-  findSecrets(
-    layout,
-    state.opened.flatMap((row) => row.layout ?? []),
-  )
+  findSecrets(layout, openedLayouts(state))
+
+/** The same for drawing, which opens nothing. */
+export const shownSecrets = (state: DocumentState, layout = state.layout): Range[] =>
+  findMarkedSecrets(layout, openedLayouts(state))
+
+/** A value that is only not known to be harmless is stored, so that a reload loses nothing. */
+export const mayBeStored = (state: DocumentState): boolean =>
+  documentSecrecy(state) !== 'secret' && secrecyOf(documentSecrets(state)) !== 'secret'
+
+/** What bytes or a text hold, for a sentence. */
+export const nameSecrecy = (secrecy: Secrecy | undefined): string =>
+  secrecy === 'unvetted' ? 'a value that is not known to be harmless' : 'a password or a token'
 
 /** The bytes for a URL, an embed or a file, with secrets masked unless `showSecrets` is set. */
 export const sharedBytes = (state: DocumentState, showSecrets: boolean): Uint8Array =>

@@ -4,7 +4,8 @@ import {
   KnownSecrets,
   openedAs,
   openValues,
-  SECRET_FORMAT,
+  type SecretMark,
+  toMark,
   type FrameSpec,
   type Layout,
   type PrintedPart,
@@ -27,17 +28,17 @@ export function withFormat(formats: Formats, path: string, name: string | undefi
 }
 
 /**
- * The formats that identify a frame's secrets: the topic in the folder name of a log segment, and secrets repeated from
- * earlier frames.
+ * The formats that identify a frame's secrets: the topic in the folder name of a log segment, and what earlier frames
+ * or compressed content show.
  */
 export function formatsOf({
   spec,
-  echoes = [],
+  marks = [],
 }: {
   readonly spec: FrameSpec
-  readonly echoes?: readonly string[]
+  readonly marks?: readonly SecretMark[]
 }): Formats {
-  const formats = new Map(echoes.map((path) => [path, SECRET_FORMAT]))
+  const formats = new Map<string, string>(marks)
   if ('topic' in spec) formats.set('', `topic:${String(spec.topic)}`)
   return formats.size === 0 ? NO_FORMATS : formats
 }
@@ -49,8 +50,8 @@ export function sourceOfResponse(
 ): DocumentSource {
   const secrets = new KnownSecrets()
   secrets.learn(decodeAs(request, { format: 'size+header+body', side: 'request' }))
-  const echoes = secrets.findEchoes(decodeAs(bytes, spec)).map(({ path }) => path)
-  return { bytes, spec, formats: formatsOf({ spec, echoes }) }
+  const marks = secrets.findEchoes(decodeAs(bytes, spec)).map(toMark)
+  return { bytes, spec, formats: formatsOf({ spec, marks }) }
 }
 
 /** Everything that is needed to show a document again. */

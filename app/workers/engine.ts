@@ -27,7 +27,13 @@ import {
   KEY_LOG_LINE,
   loadSchemas,
   spliced,
-  textHasSecrets,
+  describeSecrets,
+  findCompressedSecrets,
+  findTextSecrets,
+  loadCodecsIn,
+  marksFor,
+  mergeSecrets,
+  type Range,
   SourceText,
   type FoundFrame as FrameWithRows,
   readPrefix,
@@ -45,6 +51,8 @@ import {
   type InputResult,
   type WorkerDiagnosis,
 } from './paste-types.ts'
+import { readPart } from './read-part.ts'
+import { withTextSecrecy } from './text-secrecy.ts'
 
 /** The number of matching specs that are offered. */
 const MAX_CANDIDATES = 12
@@ -59,7 +67,8 @@ export async function readInput(
   step: (message: string) => void,
   sources: SchemaSources = { files: [] },
 ): Promise<InputResult> {
-  const isSecretText = typeof input === 'string' && (textHasSecrets(input) || KEY_LOG_LINE.test(input))
+  const textSecrets = typeof input === 'string' ? findTextSecrets(input) : []
+  const isSecretText = textSecrets.length > 0 || (typeof input === 'string' && KEY_LOG_LINE.test(input))
   const unit = typeof input === 'string' ? 'characters' : 'bytes'
   step(`Reading ${formatNumber(input.length)} ${unit}`)
   const {
@@ -74,6 +83,7 @@ export async function readInput(
   const lister = new ItemLister(source, explanation?.answers)
   const ofText = {
     explanation,
+    textSecrets,
     skippedLines: skipped.length,
     strays: countStrays(source, parsed, skipped),
     lines: countLines(source, skipped, explanation?.answers),
@@ -84,13 +94,12 @@ export async function readInput(
   step(`Finding the frames in ${formatNumber(length)} bytes`)
   const frames: FoundFrame[] = []
   const naming = new Set<number>()
-  let hasSecrets = isSecretText
   for await (const frame of found) {
-    hasSecrets ||= frame.hasSecrets
     if (namesTopicIds(frame.layout)) naming.add(frames.length)
-    frames.push(asMessage(frame))
+    frames.push({ ...asMessage(frame), ...(await markCompressed(frame)) })
     lister.add(frame, parsed)
   }
+  const masked = frames.filter(({ hasSecrets }) => hasSecrets)
   const passesNames = naming.size > 0 && naming.size < frames.length
   // oxlint-disable-next-line wirescope/guarded-import -- the page runs the whole job in loadCode
   const named = passesNames ? (await import('./with-topics.ts')).withTopics(frames, naming) : frames
@@ -108,8 +117,41 @@ export async function readInput(
           ? findDamagedLines(input, parsed).map((line) => formatDamagedLine(line, parsed.form))
           : [],
       ),
-    hasSecrets,
+    hasSecrets: isSecretText || masked.length > 0,
+    isUnvetted: !isSecretText && masked.every(({ isUnvetted }) => isUnvetted),
   }
+}
+
+/** The page opens only small batches, and only when it shows them. */
+async function markCompressed({
+  layout,
+  printed,
+  marks = [],
+  hasSecrets,
+  isUnvetted,
+}: FrameWithRows): Promise<Partial<FoundFrame>> {
+  if (printed) return {}
+  // Without its codec, a batch is masked.
+  await loadCodecsIn(layout).catch(() => undefined)
+  const added = marksFor(layout, mergeSecrets(findCompressedSecrets(layout))).filter(
+    ([path]) => layout.shape(layout.row(path)).role === 'opaque',
+  )
+  if (added.length === 0) return {}
+  const described = describeSecrets(layout, [...marks, ...added])
+  return { ...described, isUnvetted: described.isUnvetted === true && (!hasSecrets || isUnvetted === true) }
+}
+
+/** Reads a text as the user chose to, and judges it whole. */
+export async function readText(
+  text: string,
+  { form, part }: { readonly form?: InputForm | undefined; readonly part?: Range | undefined },
+  step: (message: string) => void,
+  sources?: SchemaSources,
+): Promise<InputResult> {
+  const read = (all: string): Promise<InputResult> => readInput(all, form, step, sources)
+  const found = await (part ? readPart(text, part, read) : read(text))
+  const isChosen = form !== undefined || part !== undefined
+  return withTextSecrecy(text, found, isChosen, (all) => readInput(all, undefined, () => undefined))
 }
 
 /** A record that is shown alone must know, as its table does, that the others of its topic have a registry's prefix. */

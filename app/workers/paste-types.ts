@@ -78,6 +78,10 @@ export interface InputResult {
   readonly explanation?: TextExplanation | undefined
   /** Whether there is a password, a token or a key in it. */
   readonly hasSecrets: boolean
+  /** Whether all that is masked is only not known to be harmless, so that it may be stored. */
+  readonly isUnvetted?: boolean
+  /** The places where the words of the text show a secret. */
+  readonly textSecrets?: readonly Range[]
 }
 
 /** What the page knows about a frame besides its bytes. */

@@ -1,9 +1,8 @@
 /** Reads pasted text and diagnoses frames in a worker, so that neither blocks the page. */
 import { expose, wrap, type Endpoint } from 'comlink'
 import type { InputForm, Range, SchemaSources } from '../../codec/index.ts'
-import { diagnoseFrame, holdsFrame, readBytes, readInput } from './engine.ts'
+import { diagnoseFrame, holdsFrame, readBytes, readInput, readText } from './engine.ts'
 import type { InputResult } from './paste-types.ts'
-import { readPart } from './read-part.ts'
 import { serveInWorker } from './worker-scope.ts'
 
 function createApi(page: Endpoint) {
@@ -14,10 +13,9 @@ function createApi(page: Endpoint) {
     schemas?: SchemaSources,
     part?: Range,
   ): Promise<InputResult> {
-    const content = typeof input === 'string' ? input : new Uint8Array(await input.arrayBuffer())
-    const readAll = (all: typeof content): Promise<InputResult> =>
-      readInput(all, form, (step) => void emitStep(step), schemas)
-    return part && typeof content === 'string' ? readPart(content, part, readAll) : readAll(content)
+    const step = (message: string): void => void emitStep(message)
+    if (typeof input === 'string') return readText(input, { form, part }, step, schemas)
+    return readInput(new Uint8Array(await input.arrayBuffer()), form, step, schemas)
   }
   return { read, readBytes, holdsFrame, diagnoseFrame }
 }

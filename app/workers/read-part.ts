@@ -11,8 +11,6 @@ export async function readPart(
   // Blank lines keep the line numbers, also those inside sentences.
   const blankLines = before.replace(/[^\n]+/g, '')
   const found = await read(blankLines + text.slice(part.start, part.end))
-  // The rest of the text is still shown and stored, so its secrets count.
-  const hasSecrets = found.hasSecrets || (await read(text)).hasSecrets
 
   const shift = part.start - blankLines.length
   const indent = part.start - before.lastIndexOf('\n') - 1
@@ -25,7 +23,6 @@ export async function readPart(
   const { parsed, items, lines } = found
   const moved: InputResult = {
     ...found,
-    hasSecrets,
     items: items.map((item) => ({ ...item, ranges: item.ranges.map(move) })),
     ...(lines && { lines: { ...lines, unreadRuns: lines.unreadRuns.map(move) } }),
   }

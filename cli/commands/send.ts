@@ -5,6 +5,7 @@ import {
   findSendRefusal,
   formatQuantity,
   KnownSecrets,
+  toMark,
   InputError,
 } from '../../codec/index.ts'
 import { sizeOption, textOption } from '../process/arguments.ts'
@@ -156,8 +157,8 @@ async function* sendAll(
       secrets.learn(request)
       if (!response) continue
       for await (const frame of (await findFrames(response.bytes, { form: 'binary', spec: response.spec })).frames) {
-        const echoes = secrets.findEchoes(frame.layout).map(({ path }) => path)
-        yield { ...frame, request, ...(echoes.length > 0 && { echoes, hasSecrets: true }) }
+        const marks = secrets.findEchoes(frame.layout).map(toMark)
+        yield { ...frame, request, ...(marks.length > 0 && { marks, hasSecrets: true }) }
       }
       if (hasWrongId === true) return
     }

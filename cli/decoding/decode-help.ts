@@ -34,6 +34,6 @@ export const PRINT_HELP: typeof READ_HELP = [
     'tree (default), json, jsonl (one frame per line), hex (bytes with their fields),\nmarkdown (a table of the fields)',
   ],
   ['--explain', 'add field descriptions to the tree'],
-  ['--show-secrets', 'show passwords and tokens; by default they are masked'],
+  ['--show-secrets', 'show passwords and tokens, and quote skipped text; by default both are masked'],
   ['--color WHEN', 'auto (on a terminal, unless NO_COLOR is set), always, never'],
 ]

@@ -67,7 +67,7 @@ function describeFrame(
   const { bytes, diagnosis, spaces, found } = frame
   const { layout, explanations } = diagnosis
   const secretsIn = (space: Layout): readonly Range[] => (showSecrets ? [] : findSecrets(space, spaces))
-  if (diagnosis.foreign) return foreignJson(frame, diagnosis.foreign)
+  if (diagnosis.foreign) return { ...foreignJson(frame, diagnosis.foreign), hex: maskHex(bytes, secretsIn(layout)) }
   const { apiKey, version, headerVersion, side, schema } = layout.subject
   const isFrame = layout.subject.kind === 'frame'
   const hasHeader = isFrame && layout.subject.hasHeader !== false

@@ -4,7 +4,10 @@ import { runWith } from '../testing/fake-io.ts'
 it('does not list the header of a logged message as skipped, because it was read', async () => {
   const header = 'RequestHeader(apiKey=HEARTBEAT, apiVersion=4, clientId=a, correlationId=3, headerVersion=2)'
   const body = "HeartbeatRequestData(groupId='g', generationId=1, memberId='m', groupInstanceId=null)"
-  const { out } = await runWith(['decode'], `DEBUG Sending HEARTBEAT request with header ${header} to node 1: ${body}`)
+  const { out } = await runWith(
+    ['decode', '--show-secrets'],
+    `DEBUG Sending HEARTBEAT request with header ${header} to node 1: ${body}`,
+  )
   expect(out).toMatch(/^Heartbeat request v4, correlation id 3/)
   expect(out.slice(out.indexOf('Skipped text:'))).toBe(
     'Skipped text:\n  line 1, column 1: "DEBUG Sending HEARTBEAT request with header" (text around the bytes)\n',

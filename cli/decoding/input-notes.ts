@@ -60,26 +60,24 @@ function recordsLeftOut([first, ...others]: readonly string[]): string[] {
 const MAX_SKIPS = 20
 const MAX_SKIP_LENGTH = 100
 
-/** Skipped text near a password or token can repeat it in another encoding, so it is masked. */
-export function skippedIn({ skipped }: Pick<ParsedInput, 'skipped'>, hide: boolean): ParsedInput['skipped'] {
-  return hide ? skipped.map((part) => ({ ...part, text: MASK })) : skipped
-}
+/** Text that was not read can hold any secret. */
+export const skippedIn = ({ skipped }: Pick<ParsedInput, 'skipped'>, showSecrets: boolean): ParsedInput['skipped'] =>
+  showSecrets ? skipped : skipped.map((part) => ({ ...part, text: MASK }))
 
 /** The parts of the text that are not bytes, a line for each; none for parts without a letter or digit. */
-export function skippedText(parts: ParsedInput['skipped'], paint: Paint, unlisted = 0): string[] {
+export function skippedText(parts: ParsedInput['skipped'], paint: Paint, showSecrets: boolean, unlisted = 0): string[] {
   const skipped = parts.filter(
     ({ text, why }) => why !== 'system-call' && why !== 'line-prefix' && (text === MASK || /[\p{L}\p{N}]/u.test(text)),
   )
   if (skipped.length === 0) return []
   const more = Math.max(0, skipped.length - MAX_SKIPS) + unlisted
+  const describe = ({ text, why }: (typeof skipped)[number]): string =>
+    showSecrets
+      ? `${quotedText(text, MAX_SKIP_LENGTH)} ${paint('dim', `(${formatSkipReason(why)})`)}`
+      : formatSkipReason(why)
   return [
-    paint('bold', 'Skipped text:'),
-    ...skipped
-      .slice(0, MAX_SKIPS)
-      .map(
-        ({ line, column, text, why }) =>
-          `  line ${line}, column ${column}: ${quotedText(text, MAX_SKIP_LENGTH)} ${paint('dim', `(${formatSkipReason(why)})`)}`,
-      ),
+    `${paint('bold', 'Skipped text:')}${showSecrets ? '' : paint('dim', ' (--show-secrets quotes it)')}`,
+    ...skipped.slice(0, MAX_SKIPS).map((part) => `  line ${part.line}, column ${part.column}: ${describe(part)}`),
     ...(more > 0 ? [`  and ${formatQuantity(more, 'more part')}`] : []),
   ]
 }

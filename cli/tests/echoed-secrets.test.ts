@@ -77,11 +77,11 @@ describe.each(Object.entries(CAPTURES))('a secret in an error message: %s', (_, 
   })
 })
 
-it('keeps the rest of the message in a finding, also from a saved capture', async () => {
-  const bytes = CAPTURES["Kafka's wording"]
+it('keeps the rest of a message that is about no config, also in a saved capture', async () => {
+  const bytes = CAPTURES['a login']
   for (const input of [bytes, (await runWith(['frames', '-f', 'pcapng'], bytes)).bytes])
     expect((await runWith(['summary', '-f', 'json'], input)).out).toContain(
-      `Invalid value ${'*'.repeat(PASSWORD.length)} for configuration ssl.key.password`,
+      `No user alice with ${'*'.repeat(PASSWORD.length)}`,
     )
 })
 

@@ -8,7 +8,8 @@
 import { ExchangeTracker, isFirst } from './exchanges.ts'
 import { countDeclared, type FrameFacts } from './facts/frame-facts.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
-import { frameHasSecrets } from '../conversation/frame-secrets.ts'
+import { findFrameSecrets, OPENS_ALL } from '../conversation/frame-secrets.ts'
+import { type Secrecy, secrecyOf } from '../layout/secrets.ts'
 import type { Gap } from '../conversation/kafka-stream.ts'
 import { NOTE_KINDS } from './note-kinds.ts'
 import type { ConversationNotes } from './notes.ts'
@@ -37,7 +38,10 @@ export class ConversationAnalysis {
     (typeof COUNTED_TERMS)[number],
     number
   >
-  hasSecrets = false
+  /** The strongest reason for which a frame so far is masked. */
+  secrecy: Secrecy | undefined
+  /** Whether `secrecy` covers compressed batches, which takes time. */
+  opensBatches = false
   /** Whether frames are analysed as they arrive, so that responses can still follow. Otherwise the list is complete. */
   isLive = false
   /** Whether there are requests that expect no response. */
@@ -85,7 +89,9 @@ export class ConversationAnalysis {
     this.#tracker.take(index, bytes, gaps, this.#expectsResponse(index))
     this.inspection.inspectLatest()
     this.changes.add(this.notes.frame!)
-    this.hasSecrets ||= frameHasSecrets(this.list, index, bytes, gaps)
+    if (this.secrecy === 'secret') return
+    const secrets = findFrameSecrets(this.list, index, bytes, gaps, this.opensBatches ? OPENS_ALL : {})
+    this.secrecy = secrecyOf(secrets) ?? this.secrecy
   }
 
   /**

@@ -18,6 +18,11 @@ export function utf8Encode(text: string): Uint8Array {
 
 export const utf8Decode = (bytes: Uint8Array): string => lenient.decode(bytes)
 
+const singleByte = /* @__PURE__ */ new TextDecoder('latin1')
+
+/** One character for each byte, so that indexes are offsets. Only ASCII is sure to keep its codes. */
+export const latin1Decode = (bytes: Uint8Array): string => singleByte.decode(bytes)
+
 export function isUtf8(bytes: Uint8Array, start: number, end: number): boolean {
   // By hand (RFC 3629, section 4), because the exception of a strict TextDecoder costs microseconds.
   const last = Math.min(end, bytes.length)

@@ -6,7 +6,7 @@ import {
   encodeFrame,
   encodeMessage,
   encodeRecords,
-  frameHasSecrets,
+  findFrameSecrets,
   FrameList,
   getApi,
   getMessage,
@@ -32,7 +32,7 @@ function masked(bytes: Uint8Array, side: Side, apiKey: number, version: number):
     ...{ apiKey, version, correlationId: 0, place: 0, mark: 0 },
   })
   const result = maskFrame(list, index, bytes)
-  if (frameHasSecrets(list, index, bytes)) expect(result).not.toBe(bytes)
+  if (findFrameSecrets(list, index, bytes).length > 0) expect(result).not.toBe(bytes)
   return result
 }
 

@@ -6,7 +6,7 @@ import { isBroken } from '../layout/problem.ts'
 import { maskBytes } from '../layout/secrets.ts'
 import { structValue } from '../message/value.ts'
 import type { FrameList } from './frame-list.ts'
-import { knownSecretsOf } from './frame-secrets.ts'
+import { knownSecretsOf, requestOf } from './frame-secrets.ts'
 import { specOf } from './listed-spec.ts'
 import { REQUEST_HEAD, RESPONSE_HEAD } from './frame-start.ts'
 import { hashOf } from './names.ts'
@@ -23,7 +23,7 @@ export function decodeListedFrame({ list, index, bytes }: ListedFrame): Layout {
   const spec = specOf(list, index, bytes)
   const layout = decodePlain(bytes, spec)
   const secrets = knownSecretsOf(list)
-    .findEchoes(layout)
+    .findEchoes(layout, requestOf(list, index))
     .flatMap((echo) => echo.secrets)
   return secrets.length === 0 ? layout : decodePlain(maskBytes(bytes, secrets), spec)
 }

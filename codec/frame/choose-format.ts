@@ -1,7 +1,7 @@
 /** Lists the nested formats, and opens bytes in a format that the user chose. */
 import { quotedText } from '../bytes/visible-text.ts'
 import type { Layout } from '../layout/layout.ts'
-import { SECRET_FORMAT } from '../nested/secrets/echoed-secrets.ts'
+import { secrecyOfFormat, type SecretMark } from '../nested/secrets/echoed-secrets.ts'
 import type { NestedFormat } from '../nested/nested-format.ts'
 import { allFormats, openedLike, formatNamed } from './nested-formats.ts'
 
@@ -27,15 +27,15 @@ export const formatsFor = (bytes: Uint8Array): FormatInfo[] =>
 export function readAs(layout: Layout, path: string, name: string | null): Layout {
   const chosen = new Map(layout.subject.formats)
   if (name === null) chosen.delete(path)
-  else if (name === 'bytes' || name === SECRET_FORMAT || name.startsWith('topic:') || formatNamed(name))
+  else if (name === 'bytes' || secrecyOfFormat(name) || name.startsWith('topic:') || formatNamed(name))
     chosen.set(path, name)
   else throw new RangeError(`There is no format ${quotedText(name)}`)
   return openedAs(layout, chosen)
 }
 
-/** The layout with these error messages marked as secrets. */
-export const withEchoes = (layout: Layout, paths: readonly string[] = []): Layout =>
-  paths.reduce((marked, path) => readAs(marked, path, SECRET_FORMAT), layout)
+/** The layout with these rows masked. */
+export const withMarks = (layout: Layout, marks: readonly SecretMark[] = []): Layout =>
+  marks.length === 0 ? layout : openedAs(layout, new Map([...(layout.subject.formats ?? []), ...marks]))
 
 /** The layout with nested formats opened, and these formats chosen by path. */
 export function openedAs(layout: Layout, chosen: ReadonlyMap<string, string>): Layout {

@@ -19,7 +19,7 @@ import { startsLikeMsgpackMap } from '../nested/values/msgpack.ts'
 import { type BatchPlace, type Precedent, Precedents } from '../nested/values/precedents.ts'
 import { type ResolvedValue, resolveValue, type ValueContext } from '../nested/values/resolve.ts'
 import { findStoreKeyType } from '../nested/values/self-describing.ts'
-import { SECRET_FORMAT } from '../nested/secrets/echoed-secrets.ts'
+import { secrecyOfFormat } from '../nested/secrets/echoed-secrets.ts'
 import { NO_SCHEMAS, type RecordPart, type Schemas } from '../nested/values/types.ts'
 import {
   addHeaderRows,
@@ -59,7 +59,7 @@ export function openValues(layout: Layout, options: ValueOptions = {}, origin = 
     : new ValuePass(layout, options, origin).run()
   // Formats can be chosen for the new rows too.
   const isForNewRows = ([path, name]: [string, string]): boolean =>
-    path.includes('payload') || (isAlone && name === SECRET_FORMAT)
+    path.includes('payload') || (isAlone && secrecyOfFormat(name) !== undefined)
   if (tape !== layout.tape && [...(subject.formats ?? [])].some(isForNewRows))
     tape = opened(new Layout(tape, subject, layout.origin), subject.formats).tape
   return new Layout(

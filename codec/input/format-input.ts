@@ -27,11 +27,11 @@ import { formatWayToBytes, GET_BYTES_PAGE } from './prose/get-bytes.ts'
 const quoted = (token: string): string => quotedText(token, 40)
 
 /** What a text without bytes is, without a capital or a full stop. */
-function nameNoBytes({ actual, mentions, client }: InputProblem): string {
+function nameNoBytes({ mentions, client }: InputProblem): string {
   const subject = client ? `output of ${CLIENT_LABELS[client]}` : 'text'
   if (mentions) return `this ${subject} names ${mentions.join(', ')}, but holds no bytes, so no frame can be shown`
   if (client !== undefined) return `this ${subject} holds no bytes, so no frame can be shown`
-  return `nothing here looks like bytes, beginning with ${quoted(String(actual))}. Paste hex, a dump, base64 or a byte literal, or choose the input format`
+  return 'nothing here looks like bytes. Paste hex, a dump, base64 or a byte literal, or choose the input format'
 }
 
 const NO_KNOWN_ERROR = 'If this is an error message, it is not known to Wirescope.'
@@ -185,10 +185,9 @@ function describeOddNumbers(numbers: readonly OddNumber[]): string[] {
 /** Sentences on how the text was read, where that can change the result. */
 export function describeReading({ form, skipped, chunks }: DescribedInput): string[] {
   const prefix = LOG_FORMS.includes(form) ? undefined : skipped.find(({ why }) => why === 'line-prefix')
-  const example = !prefix || textHasSecrets(prefix.text) ? '' : ` such as ${quotedText(prefix.text, MAX_PREFIX_LENGTH)}`
   const width = chunks.find(({ recordsLengthWidth }) => recordsLengthWidth)?.recordsLengthWidth
   return [
-    prefix && `Line prefixes${example} were removed.`,
+    prefix && 'Line prefixes were removed.',
     width !== undefined &&
       `The records follow their length, as in a records field. That length (${formatQuantity(width, 'byte')}) is right, and is not shown.`,
     chunks.some(({ hasSizeFromText }) => hasSizeFromText) &&
@@ -207,7 +206,6 @@ interface DescribedInput extends Pick<ParsedInput, 'form' | 'skipped'> {
   readonly chunks: readonly Omit<InputChunk, 'bytes'>[]
 }
 
-const MAX_PREFIX_LENGTH = 80
 /** Their entries are found anywhere in a line, so a prefix makes no difference. */
 const LOG_FORMS: readonly InputForm[] = ['request-log', 'message-log', 'frame-lines', 'text']
 

@@ -167,7 +167,7 @@ describe('logs', () => {
       expect(problem(text).problem).toBe('no-bytes')
     expect(problem(' \n ').problem).toBe('empty')
     expect(formatInputProblem(problem('hello'))).toBe(
-      'Line 1, column 1: nothing here looks like bytes, beginning with "hello". Paste hex, a dump, base64 or a byte literal, or choose the input format. To get the bytes from a client, see docs/get-the-bytes.md.',
+      'Line 1, column 1: nothing here looks like bytes. Paste hex, a dump, base64 or a byte literal, or choose the input format. To get the bytes from a client, see docs/get-the-bytes.md.',
     )
   })
 })

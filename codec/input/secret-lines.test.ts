@@ -3,8 +3,6 @@ import { hexEncode } from '../bytes/hex.ts'
 import { MASK } from '../layout/secrets.ts'
 import { describeReading } from './format-input.ts'
 import { formatInputProblem, isInputProblem, parseInput, type ParsedInput } from './parse-input.ts'
-import { maskSkipped } from './secret-lines.ts'
-import { SourceText } from './source-text.ts'
 
 const FRAME = '0000000a001200000000000affff'
 const SECRETS = [
@@ -21,11 +19,10 @@ it.each(SECRETS)('does not read %s as bytes, and does not quote it', (secret) =>
   expect(isInputProblem(input) && formatInputProblem(input)).not.toContain(secret.slice(0, 5))
 })
 
-it.each(SECRETS)('masks %s beside a frame', (secret) => {
+it.each(SECRETS)('does not read %s beside a frame', (secret) => {
   const text = `password: ${secret}\nsent ${FRAME}`
-  const { chunks, skipped } = parseInput(text) as ParsedInput
+  const { chunks } = parseInput(text) as ParsedInput
   expect(chunks.map(({ bytes }) => hexEncode(bytes))).toEqual([FRAME])
-  expect(maskSkipped(new SourceText(text), skipped)[0]!.text).toBe(MASK)
 })
 
 it('keeps a truncated frame that has a secret inside', () => {

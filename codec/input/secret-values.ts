@@ -1,5 +1,7 @@
 /** A secret that the masking of texts would hide stays masked where it is read as a part of a record. */
+import type { Range } from '../bytes/range.ts'
 import { maskBytes } from '../layout/secrets.ts'
+import { findRecordSecrets, isSecretTopic } from '../nested/secrets/secret-records.ts'
 import { findTextSecrets } from '../nested/secrets/text-secrets.ts'
 import { findOwnSecrets, findValueSecrets, maskHeader } from '../nested/secrets/value-secrets.ts'
 import { byStart, extentOf } from './claims.ts'
@@ -13,12 +15,14 @@ export function withSecretValues({ text }: SourceText, input: ParsedInput): Pars
   const isLegible = ({ printed, form = input.form }: InputChunk): boolean =>
     printed !== undefined || STRING_FORMS.includes(form)
   const secrets = input.chunks.some(isLegible) ? findTextSecrets(text).sort(byStart) : []
-  if (secrets.length === 0) return input
+  if (secrets.length === 0 && !input.chunks.some(({ printed }) => printed && isSecretRecord(printed.record)))
+    return input
   const secretIn = findOverlap(secrets)
   // A record's key and value are two chunks, and must keep sharing it.
   const records = new Map<PrintedRecord, PrintedRecord>()
   const chunks = input.chunks.map((chunk): InputChunk => {
-    if (!isLegible(chunk) || !secretIn(extentOf(chunk))) return chunk
+    const isSecret = chunk.printed !== undefined && isSecretRecord(chunk.printed.record)
+    if (!isSecret && !(isLegible(chunk) && secretIn(extentOf(chunk)))) return chunk
     if (!chunk.printed) return { ...chunk, hasSecret: true }
     const { record, part } = chunk.printed
     if (!records.has(record)) records.set(record, withMasked(record))
@@ -27,9 +31,15 @@ export function withSecretValues({ text }: SourceText, input: ParsedInput): Pars
   return { ...input, chunks }
 }
 
+const listRecordSecrets = ({ key, value, topic }: PrintedRecord): Range[] =>
+  key && value ? findRecordSecrets(key, value, { inSecretTopic: isSecretTopic(topic) }) : []
+
+const isSecretRecord = (record: PrintedRecord): boolean => listRecordSecrets(record).length > 0
+
 function withMasked(record: PrintedRecord): PrintedRecord {
   const mask = (bytes: Uint8Array | null): Uint8Array | null => bytes && maskBytes(bytes, findOwnSecrets(bytes))
-  const masked = { key: mask(record.key), value: mask(record.value), headers: record.headers.map(maskHeader) }
+  const value = isSecretRecord(record) ? maskBytes(record.value!, listRecordSecrets(record)) : mask(record.value)
+  const masked = { key: mask(record.key), value, headers: record.headers.map(maskHeader) }
   const isSame =
     masked.key === record.key &&
     masked.value === record.value &&

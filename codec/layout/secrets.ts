@@ -3,6 +3,7 @@ import { hexDigits, hexEncode } from '../bytes/hex.ts'
 import type { Range } from '../bytes/range.ts'
 import type { Layout } from './layout.ts'
 import { contentStart } from './read-value.ts'
+import type { NodeShape } from './shape.ts'
 
 /** Shown in place of a password or token of any length. */
 export const MASK = '\u2022'.repeat(8)
@@ -18,6 +19,37 @@ export function hexPairs(bytes: Uint8Array, secrets: readonly Range[], start = 0
   return pairs
 }
 
+/** Why bytes are masked. What is `unvetted` is only not known to be harmless: the browser still stores it. */
+export type Secrecy = 'secret' | 'unvetted'
+
+export interface SecretRange extends Range {
+  readonly isUnvetted?: true
+}
+
+export const toSecretRange = (start: number, end: number, secrecy: Secrecy): SecretRange =>
+  secrecy === 'unvetted' ? { start, end, isUnvetted: true } : { start, end }
+
+export const strongestOf = (reasons: readonly (Secrecy | undefined)[]): Secrecy | undefined =>
+  reasons.includes('secret') ? 'secret' : reasons.find(Boolean)
+
+/** The strongest reason among some ranges or shapes that are masked. */
+export const secrecyOf = (masked: readonly (SecretRange | NodeShape)[]): Secrecy | undefined =>
+  masked.length === 0 ? undefined : masked.every(({ isUnvetted }) => isUnvetted) ? 'unvetted' : 'secret'
+
+export const secrecyOfLayout = (layout: Layout): Secrecy | undefined =>
+  secrecyOf(layout.tape.shapes.filter(({ secret }) => secret === true))
+
+/** In order, and without overlaps or empty ranges. */
+export function mergeSecrets(ranges: readonly SecretRange[]): SecretRange[] {
+  const merged: SecretRange[] = []
+  for (const range of ranges.filter(({ start, end }) => start < end).sort((a, b) => a.start - b.start)) {
+    const last = merged.at(-1)
+    if (!last || last.end <= range.start) merged.push(range)
+    else merged[merged.length - 1] = toSecretRange(last.start, Math.max(last.end, range.end), secrecyOf([last, range])!)
+  }
+  return merged
+}
+
 /** Whether any row may be a secret. */
 export const hasSecrets = (layout: Layout): boolean => layout.tape.shapes.some(({ secret }) => secret === true)
 
@@ -31,17 +63,25 @@ export function secretsIn(layout: Layout, row = 0): Range[] {
     if (shape.secret !== true) continue
     const start = contentStart(shape, layout.bytes, layout.start(at))
     const end = layout.end(at)
-    if (start >= 0 && start < end) ranges.push({ start, end })
+    if (start >= 0 && start < end) ranges.push(toSecretRange(start, end, secrecyOf([shape])!))
   }
   return ranges
 }
 
 /**
  * The secret bytes of a layout, in order: what every output masks. `opened` are layouts of decompressed content; if one has
- * secrets, its compressed bytes are secret too.
+ * secrets, its compressed bytes are secret too. Other batches are opened here if they can be Connect's or the metadata log's.
  */
 export function findSecrets(layout: Layout, opened: readonly Layout[] = []): Range[] {
-  const ranges = new Map(secretsIn(layout).map((range) => [range.start, range]))
+  const whole = opened.filter(({ tape }) => tape.problems.length === 0)
+  const starts = new Set(whole.flatMap(({ origin }) => (origin?.layout === layout ? layout.start(origin.row) : [])))
+  const compressed = layout.subject.findCompressedSecrets?.(layout, (start) => starts.has(start)) ?? []
+  return mergeSecrets([...findMarkedSecrets(layout, opened), ...compressed])
+}
+
+/** The same without opening anything, for what is drawn at each keystroke. */
+export function findMarkedSecrets(layout: Layout, opened: readonly Layout[] = []): Range[] {
+  const ranges = secretsIn(layout)
   // A frame can have thousands of opened batches, and hardly any has compressed content of its own.
   let hasCompressed = layout.origin === undefined
   for (let row = 0; row < layout.rowCount && !hasCompressed; row++) hasCompressed = layout.shape(row).role === 'opaque'
@@ -49,11 +89,13 @@ export function findSecrets(layout: Layout, opened: readonly Layout[] = []): Ran
     for (let { origin } = inner; origin; origin = origin.layout.origin) {
       const { layout: outer, row } = origin
       const isOwn = layout.origin ? outer === layout : outer.origin === undefined
-      if (!isOwn || secretsIn(inner).length === 0) continue
-      const start = contentStart(outer.shape(row), outer.bytes, outer.start(row))
-      ranges.set(start, { start, end: outer.end(row) })
+      const secrecy = isOwn ? secrecyOf(secretsIn(inner)) : undefined
+      if (secrecy)
+        ranges.push(
+          toSecretRange(contentStart(outer.shape(row), outer.bytes, outer.start(row)), outer.end(row), secrecy),
+        )
     }
-  return [...ranges.values()].sort((a, b) => a.start - b.start)
+  return mergeSecrets(ranges)
 }
 
 export const ASTERISK = 0x2a

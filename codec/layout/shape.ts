@@ -138,6 +138,11 @@ export interface NodeShape {
   readonly format?: string
   /** Whether the value is a password or a token, which is masked unless the user reveals it. */
   readonly secret?: boolean
+  /**
+   * Whether it is masked only because it is not known to be harmless.
+   * @internal
+   */
+  readonly isUnvetted?: boolean
   /** The key of the description of a row without a schema field: `frame.size`, `batch.crc`, `array.count`. */
   readonly words?: string
   /** For an array: the type of its elements. */

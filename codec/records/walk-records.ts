@@ -78,7 +78,7 @@ export const hasRightChecksum = (bytes: Uint8Array, at: number, end: number): bo
     : crc32(bytes, at + MAGIC_OFFSET, end) === int32At(bytes, at + MESSAGE_OFFSETS.crc) >>> 0
 
 /** After a failed read, `at` is Infinity. */
-class RecordCursor {
+export class RecordCursor {
   at = 0
 
   constructor(readonly bytes: Uint8Array) {}

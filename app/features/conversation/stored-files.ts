@@ -1,7 +1,6 @@
 /** Remembers the files of each conversation: as references in this tab, and small ones as stored documents too. */
 import { formatNumber } from '../../../codec/index.ts'
-import { MAX_DOCUMENT_BYTES } from '../../document/stored-documents.ts'
-import type { ConversationState } from '../../workers/conversation/types.ts'
+import { type ConversationState, MAX_STORED_FILE_BYTES } from '../../workers/conversation/types.ts'
 import { storedDocuments } from '../recent/site-storage.ts'
 import { captureHref } from './samples.ts'
 
@@ -33,7 +32,7 @@ export function storeFiles(
     hasSecrets ||
     'unreadable-file' in coverage.skipped ||
     hasKeys === true ||
-    size > MAX_DOCUMENT_BYTES ||
+    size > MAX_STORED_FILE_BYTES ||
     bundledFiles.has(files)
   )
     return

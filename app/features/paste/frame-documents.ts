@@ -1,8 +1,16 @@
 /** The editable documents of found frames. Each is created when its frame is first shown. */
-import { hasSecrets, type Layout, sameBytes, sameSpec, worstOf } from '../../../codec/index.ts'
-import { type ByteDocument, createByteDocument } from '../../document/byte-document.ts'
+import {
+  hasSecrets,
+  type Layout,
+  sameBytes,
+  sameSpec,
+  type Secrecy,
+  strongestOf,
+  worstOf,
+} from '../../../codec/index.ts'
+import { type ByteDocument, createByteDocument, type DocumentState } from '../../document/byte-document.ts'
 import type { UndoHistory } from '../../document/history.ts'
-import { documentHasSecrets } from '../../document/secret-content.ts'
+import { documentSecrecy, mayBeStored } from '../../document/secret-content.ts'
 import { formatsOf } from '../../document/source.ts'
 import type { FoundFrame, InputResult } from '../../workers/paste-types.ts'
 import { followHeader } from './chosen-spec.ts'
@@ -72,12 +80,20 @@ export class FrameDocuments {
   readonly isEdited = (frame: FoundFrame): boolean =>
     this.bytesOf(frame) !== frame.bytes && !sameBytes(this.bytesOf(frame), frame.bytes)
 
-  /** Whether an input, or an edit of one of its frames, holds a password or a token. */
-  hasSecrets(found: InputResult | null): boolean {
-    const hasEditedSecrets = (frame: FoundFrame): boolean => {
-      const document = this.find(frame)
-      return document !== undefined && documentHasSecrets(document.store.getState())
-    }
-    return found !== null && (found.hasSecrets || found.frames.some(hasEditedSecrets))
+  /** Why something of an input, or of an edit of one of its frames, is masked. */
+  secrecyOf(found: InputResult | null): Secrecy | undefined {
+    if (!found) return undefined
+    const ofText = found.hasSecrets ? (found.isUnvetted === true ? 'unvetted' : 'secret') : undefined
+    return strongestOf([ofText, ...this.#listStates(found).map(documentSecrecy)])
+  }
+
+  /** The worker has judged the compressed batches of the frames, but not those of their edits. */
+  mayBeStored(found: InputResult | null): boolean {
+    const edited = found?.frames.filter(this.isEdited) ?? []
+    return this.secrecyOf(found) !== 'secret' && this.#listStates({ frames: edited }).every(mayBeStored)
+  }
+
+  #listStates({ frames }: Pick<InputResult, 'frames'>): DocumentState[] {
+    return frames.flatMap((frame) => this.find(frame)?.store.getState() ?? [])
   }
 }

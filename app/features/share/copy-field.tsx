@@ -1,7 +1,8 @@
 /** A URL or embed code to copy, with its length and a warning if it contains a secret. */
 import { useRef, useState } from 'react'
 import { formatNumber } from '../../../codec/index.ts'
-import { documentHasSecrets } from '../../document/secret-content.ts'
+import { strongestOf } from '../../../codec/index.ts'
+import { documentSecrecy, nameSecrecy } from '../../document/secret-content.ts'
 import { Button } from '../../ui/button.tsx'
 import { copyText } from '../../ui/copy-text.ts'
 import { keyLabel } from '../../ui/keys.ts'
@@ -33,6 +34,7 @@ export function CopyField({ label, text, frames, showSecrets, rows = 4 }: CopyFi
   }
   // An option of the dialog can change the text after it was copied.
   const status = attempt?.text === text ? describeOutcome(attempt.isCopied) : `${formatNumber(text.length)} characters`
+  const secrecy = strongestOf(frames.map(({ state }) => documentSecrecy(state)))
   return (
     <>
       <textarea
@@ -49,9 +51,9 @@ export function CopyField({ label, text, frames, showSecrets, rows = 4 }: CopyFi
         <p aria-live="polite">{status}</p>
         <Button variant="solid" onClick={() => void copy()}>{`Copy ${label.toLowerCase()}`}</Button>
       </div>
-      {showSecrets && text.includes('#') && frames.some(({ state }) => documentHasSecrets(state)) && (
+      {showSecrets && text.includes('#') && secrecy && (
         <p className="share-warning">
-          The bytes in this URL hold a password or a token, even if the page masks it. Anyone with the URL can read it.
+          {`The bytes in this URL hold ${nameSecrecy(secrecy)}, even if the page masks it. Anyone with the URL can read it.`}
         </p>
       )}
     </>

@@ -1,6 +1,6 @@
 /** The stored form of what the editor holds besides its two frames: the opened frames, and what version steps set aside. */
 import { type ApiInfo, type Side, SIDES, type VersionStep } from '../../../codec/index.ts'
-import { documentHasSecrets } from '../../document/secret-content.ts'
+import { documentSecrecy } from '../../document/secret-content.ts'
 import { type DocumentSource, type Formats, NO_FORMATS } from '../../document/source.ts'
 import { listConvertedBytes } from './conversion.ts'
 import { type Basis, type EditorExchange, type Frames, mapSides, type OpenedFrames } from './exchange.ts'
@@ -50,7 +50,7 @@ export function watchSecrets(exchange: EditorExchange): void {
   for (const side of SIDES) {
     const { store } = exchange[side]
     const check = (): void => {
-      if (!documentHasSecrets(store.getState())) return
+      if (documentSecrecy(store.getState()) !== 'secret') return
       const earlier = listConvertedBytes(exchange.store.getState().conversions[side])
       for (const bytes of [store.getState().bytes, ...earlier]) secretBytes.add(bytes)
     }

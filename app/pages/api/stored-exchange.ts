@@ -5,7 +5,7 @@
  */
 import { type ApiInfo, ASTERISK, crc32c, sameBytes, type Side, SIDES, utf8Encode } from '../../../codec/index.ts'
 import { createAutosave, type DocumentSnapshot } from '../../document/autosave.ts'
-import { documentHasSecrets } from '../../document/secret-content.ts'
+import { mayBeStored } from '../../document/secret-content.ts'
 import { addTopicNames, readTopicNames, type StoredTopicNames, writeTopicNames } from '../../document/topic-names.ts'
 import { claimDocument, storedDocuments } from '../../features/recent/site-storage.ts'
 import { noteEdited, renameDocument } from '../../features/recent/open-documents.ts'
@@ -202,7 +202,7 @@ export function createSnapshot(exchange: EditorExchange): DocumentSnapshot | nul
   const basis = writeBasis(held, MAX_DOCUMENT_BYTES - size)
   const edited = SIDES.filter((side) => own.includes(side) || basis.sides.includes(side))
   const hasSecrets =
-    SIDES.some((side) => shown[side] && documentHasSecrets(exchange[side].store.getState())) ||
+    SIDES.some((side) => shown[side] && !mayBeStored(exchange[side].store.getState())) ||
     (edited.length === 0 && basis.hasSecrets)
   exchange.store.setState({ hasSecrets })
   if (hasSecrets) return 'secret'

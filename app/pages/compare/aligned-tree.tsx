@@ -4,7 +4,7 @@ import { Virtualizer, type VirtualizerHandle } from 'virtua'
 import {
   type ComparedNode,
   DIFFERENCE_LABELS,
-  findSecrets,
+  findMarkedSecrets,
   formatQuantity,
   hexDigits,
   hexPairs,
@@ -15,7 +15,7 @@ import {
   nameElement,
   type Pair,
 } from '../../../codec/index.ts'
-import { documentSecrets } from '../../document/secret-content.ts'
+import { shownSecrets } from '../../document/secret-content.ts'
 import { endHover, selectionStore } from '../../document/selection.ts'
 import { ShownBytesProvider, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
 import { Twist } from '../../ui/icons.tsx'
@@ -261,8 +261,8 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isReadOnly, isSel
   const secrets = secretsShown
     ? []
     : isReadOnly
-      ? findSecrets(layout)
-      : documentSecrets(document.store.getState(), layout)
+      ? findMarkedSecrets(layout)
+      : shownSecrets(document.store.getState(), layout)
   const type = isSizeAndHeader ? formatQuantity(end, 'byte') : (fieldWireType(shape) ?? labelType(shape))
   return (
     <div

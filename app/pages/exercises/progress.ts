@@ -1,5 +1,5 @@
 /** The last answers to the exercises, stored in this browser beside their ticks. */
-import { decodeFrame, hasSecrets } from '../../../codec/index.ts'
+import { decodeFrame, secrecyOfLayout } from '../../../codec/index.ts'
 import { readEntries, updateEntry } from '../../features/course/stored-progress.ts'
 
 export const MAX_ANSWER_LENGTH = 65_536
@@ -22,6 +22,7 @@ export function readProgress(id: string): ExerciseProgress {
 
 /** Stores an answer, unless it is too long or has a secret. `frame` is the frame that `text` encodes. */
 export function saveAnswer(id: string, text: string | undefined, frame: Uint8Array, isWholeFrame = false): void {
-  const isStored = text !== undefined && text.length <= MAX_ANSWER_LENGTH && !hasSecrets(decodeFrame(frame))
+  const isStored =
+    text !== undefined && text.length <= MAX_ANSWER_LENGTH && secrecyOfLayout(decodeFrame(frame)) !== 'secret'
   updateEntry('exercises', id, { text: isStored ? text : undefined, isWholeFrame })
 }

@@ -2,7 +2,8 @@
  * The part of a frame that this page copied last. Its text alone is ambiguous: a field that begins with its length looks
  * like a frame, and the text of a value does not always give its bytes back.
  */
-import { sameBytes, type Layout } from '../../../codec/index.ts'
+import { sameBytes, type Layout, type Range, secrecyOf } from '../../../codec/index.ts'
+import { nameSecrecy } from '../../document/secret-content.ts'
 
 export interface CopiedPart {
   readonly bytes: Uint8Array
@@ -31,4 +32,7 @@ export function hasBytes(layout: Layout, row: number, bytes: Uint8Array): boolea
 }
 
 export const SAME_BYTES_NOTE = 'The pasted bytes are already there'
-export const SECRET_NOTE = 'Not copied: these bytes hold a password or a token. Choose Show secrets first'
+
+/** Why masked bytes do not leave the page. */
+export const explainRefusal = (secrets: readonly Range[], done: 'copied' | 'saved' = 'copied'): string =>
+  `Not ${done}: these bytes hold ${nameSecrecy(secrecyOf(secrets))}. Choose Show secrets first`

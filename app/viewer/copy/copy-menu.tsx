@@ -1,14 +1,14 @@
 /** The menu that copies a frame, or a part of it, in various forms, and downloads its bytes. */
 import { save } from '../../ui/save-bytes.ts'
 import { useState } from 'react'
-import { formatCount, literalLabel, LITERAL_LANGUAGES, overlaps } from '../../../codec/index.ts'
+import { formatCount, literalLabel, LITERAL_LANGUAGES } from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
 import type { MenuGroup } from '../../ui/menu-content.tsx'
 import { MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { say, warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
-import { rememberCopy } from './copied-part.ts'
+import { explainRefusal, rememberCopy } from './copied-part.ts'
 import { copyOf, fileNameOf, nameConstant, type CopyForm } from './copy-forms.ts'
 import { bytesOfPart, type OfferedPart } from './list-parts.ts'
 
@@ -47,15 +47,14 @@ export function listCopyItems(offered: OfferedPart): MenuGroup[] {
   const { spec } = offered.state
 
   /** Masked bytes must not leave the page. Returns true, and shows a message, if the bytes have a masked secret. */
-  const refuses = (done: 'copied' | 'saved', hasSecret: boolean): boolean => {
-    const isRefused = hasSecret && !viewStore.getState().secretsShown
-    if (isRefused) say(`Not ${done}: these bytes hold a password or a token. Choose Show secrets first`)
-    return isRefused
+  const refuses = (done: 'copied' | 'saved'): boolean => {
+    const all = viewStore.getState().secretsShown ? [] : documentSecrets(document.store.getState(), layout)
+    const secrets = all.filter(({ start, end }) => start < part.end && end > part.start)
+    if (secrets.length > 0) say(explainRefusal(secrets, done))
+    return secrets.length > 0
   }
-  const partHasSecret = (): boolean =>
-    overlaps(documentSecrets(document.store.getState(), layout), part.start, part.end)
   const copy = async (form: CopyForm, label: string): Promise<void> => {
-    if (refuses('copied', partHasSecret())) return
+    if (refuses('copied')) return
     try {
       const text = copyOf(form, layout, part, spec, nameConstant(offered))
       rememberCopy(text, layout.bytes.subarray(part.start, part.end), layout)
@@ -69,8 +68,7 @@ export function listCopyItems(offered: OfferedPart): MenuGroup[] {
     onSelect: () => void copy(form, label),
   })
   const download = (): void => {
-    if (!refuses('saved', partHasSecret()))
-      save(layout.bytes.subarray(part.start, part.end), fileNameOf(spec, part.name))
+    if (!refuses('saved')) save(layout.bytes.subarray(part.start, part.end), fileNameOf(spec, part.name))
   }
   const showPicture = (): void => {
     const row = layout.origin?.layout.path(layout.origin.row)

@@ -20,7 +20,7 @@ import { isOverlayOpen } from '../../ui/overlay.ts'
 import { pasteOnPage } from '../../ui/page-paste.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { holdsFrame } from '../../workers/run-job.ts'
-import { type CopiedPart, findCopiedPart, hasBytes, SAME_BYTES_NOTE, SECRET_NOTE } from '../copy/copied-part.ts'
+import { type CopiedPart, findCopiedPart, hasBytes, SAME_BYTES_NOTE, explainRefusal } from '../copy/copied-part.ts'
 import { rowCopies } from '../copy/copy-row.ts'
 import { rowEditKind, showsSecret } from './edit-kind.ts'
 
@@ -155,7 +155,8 @@ export function copyFromSelection(event: ClipboardEvent): void {
   if (!value || !event.clipboardData) return
   const copies = rowCopies(value.layout, value.row, viewStore.getState().secretsShown)
   const copy = copies.find(({ name }) => name === 'value')
-  if (!copy && secretsIn(value.layout, value.row).length > 0) say(SECRET_NOTE)
+  const secrets = copy ? [] : secretsIn(value.layout, value.row)
+  if (secrets.length > 0) say(explainRefusal(secrets))
   if (!copy) return
   event.preventDefault()
   copy.copyTo(event.clipboardData)

@@ -13,7 +13,7 @@ import {
 import { Virtualizer } from 'virtua'
 import type { Layout, Range } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
-import { documentSecrets } from '../../document/secret-content.ts'
+import { shownSecrets } from '../../document/secret-content.ts'
 import { ShownBytesProvider } from '../../document/shown-bytes.ts'
 import { useClipboardEvent } from '../../ui/use-clipboard-event.ts'
 import { usePrinting } from '../../ui/use-printing.ts'
@@ -54,7 +54,7 @@ interface FieldsViewProps extends FieldSelection {
 function secretFinder(document: ByteDocument): (layout: Layout) => readonly Range[] {
   const found = new WeakMap<Layout, readonly Range[]>()
   return (layout) => {
-    const secrets = found.get(layout) ?? documentSecrets(document.store.getState(), layout)
+    const secrets = found.get(layout) ?? shownSecrets(document.store.getState(), layout)
     found.set(layout, secrets)
     return secrets
   }

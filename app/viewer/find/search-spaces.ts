@@ -1,6 +1,6 @@
 /** What Ctrl+F searches: the bytes on the wire, and the content of every compressed batch, open or not. */
 import {
-  findSecrets,
+  findMarkedSecrets,
   isCompressed,
   type Layout,
   MAX_BYTE_MATCHES,
@@ -100,7 +100,7 @@ export async function openSpaces(wire: Layout, signal: AbortSignal): Promise<Sea
 export function findInSpaces({ wire, contents }: SearchSpaces, query: FrameQuery, shown = wire): SpaceMatch[] {
   if (query.text === '') return []
   const opened = contents.map(({ layout }) => layout)
-  const findMasked = (layout: Layout): Range[] => (query.showsSecrets ? [] : findSecrets(layout, opened))
+  const findMasked = (layout: Layout): Range[] => (query.showsSecrets ? [] : findMarkedSecrets(layout, opened))
   const compressed = new Set(contents.flatMap((content) => (content.isCompressed ? content.row : [])))
   // lz4 and snappy leave some text readable, which would be found twice.
   const isOwn = ({ start, as, row }: Match): boolean =>

@@ -1,11 +1,12 @@
 /** Copying bytes from a grid, and pasting into it. */
-import { formatNumber, hexText, printable, sameBytes, secretsIn, utf8Encode } from '../../../codec/index.ts'
+import { formatNumber, hexText, printable, sameBytes, utf8Encode } from '../../../codec/index.ts'
+import { documentSecrets } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { say } from '../../ui/messages.ts'
 import { pasteOnPage } from '../../ui/page-paste.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { bytesInWorker, holdsFrame } from '../../workers/run-job.ts'
-import { findCopiedPart, hasBytes, rememberCopy, SAME_BYTES_NOTE, SECRET_NOTE } from '../copy/copied-part.ts'
+import { findCopiedPart, hasBytes, rememberCopy, SAME_BYTES_NOTE, explainRefusal } from '../copy/copied-part.ts'
 import type { GridEditor } from './grid-editor.ts'
 
 /** -1 if the selection is not in this grid. */
@@ -20,8 +21,9 @@ export function copyFromGrid(editor: GridEditor, data: DataTransfer): boolean {
   const row = findSelectedRow(editor)
   const range = editor.range() ?? (row < 0 ? null : { start: layout.start(row), end: layout.end(row) })
   if (!range || document.getSelection()?.isCollapsed === false) return false
-  const isSecret = secretsIn(layout, 0).some(({ start, end }) => start < range.end && end > range.start)
-  if (isSecret && !viewStore.getState().secretsShown) say(SECRET_NOTE)
+  const all = documentSecrets(editor.shown.document.store.getState(), layout)
+  const secrets = all.filter(({ start, end }) => start < range.end && end > range.start)
+  if (secrets.length > 0 && !viewStore.getState().secretsShown) say(explainRefusal(secrets))
   else {
     const bytes = layout.bytes.subarray(range.start, range.end)
     const text = (editor.mode.getState().isText ? printable(bytes) : null) ?? hexText(bytes)

@@ -335,7 +335,7 @@ export class ConversationReader {
   #state(): ConversationState {
     const { rows, all, filter, exchanges, filtered, moved } = this.#shown
     const { list } = this.#stored
-    const { counts, hasSecrets: isSecret, rebalances } = this.#analysis
+    const { counts, secrecy, rebalances } = this.#analysis
     return {
       ...this.#loader!.state,
       exchanges: exchanges.length,
@@ -344,7 +344,8 @@ export class ConversationReader {
       duration: list.hasTimes ? list.endTime : undefined,
       remarks: [...describeSkipped(list), ...this.#overview.withoutExplained(this.#remarks)],
       coverage: measureCoverage(list),
-      hasSecrets: isSecret,
+      hasSecrets: secrecy === 'secret',
+      mayMask: secrecy !== undefined || !this.#analysis.opensBatches,
       unnamedTopics: [...this.#analysis.topics.unnamed],
       // A rebalance spans several exchanges, so it has a count of its own.
       counts: {

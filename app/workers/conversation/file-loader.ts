@@ -2,9 +2,12 @@
 import {
   captureForm,
   type Decryption,
+  findTextSecrets,
   type FrameSink,
+  InputError,
   KeyLog,
   loadCodecs,
+  openContent,
   orderInputs,
   readKeys,
   storedKind,
@@ -13,7 +16,7 @@ import {
 } from '../../../codec/index.ts'
 import { NO_CODECS, type Loader, type LoaderContext, type LoaderState } from './loader.ts'
 import { storedFile, storedFiles } from './stored-inputs.ts'
-import type { ConversationState } from './types.ts'
+import { type ConversationState, MAX_STORED_FILE_BYTES } from './types.ts'
 
 const MAGIC_BYTES = 4
 const NO_CIPHERS = 'The code for TLS could not be loaded, so nothing is decrypted. Reload the page to try again.'
@@ -24,6 +27,33 @@ function nameFiles([first, ...others]: readonly File[]): string {
   const folder = /^[^/]+\//.exec(first!.name)?.[0]
   const isOneFolder = folder !== undefined && others.every(({ name }) => name.startsWith(folder))
   return isOneFolder ? folder.slice(0, -1) : `${first!.name} and ${String(others.length)} more`
+}
+
+/** The words that show a secret are this near to it. */
+const CONTEXT_LENGTH = 2000
+
+/** Whether a log shows a secret in its words, which are stored with its frames. */
+async function haveSecretText(files: readonly File[]): Promise<boolean> {
+  for (const input of storedFiles(files.filter(({ name }) => !storedKind(name))))
+    if (await hasSecretText(input).catch(ignoreUnreadInput)) return true
+  return false
+}
+
+/** The listing has reported such a file. */
+const ignoreUnreadInput = (error: unknown): undefined =>
+  error instanceof InputError ? undefined : ignoreUnreadable(error)
+
+async function hasSecretText(input: StoredInput): Promise<boolean> {
+  if (captureForm(await input.read(0, MAGIC_BYTES))) return false
+  let rest = ''
+  for await (const part of (await openContent(input.chunks(), () => undefined)).text ?? []) {
+    // Half a line can look like another setting.
+    const text = rest + part
+    const end = text.lastIndexOf('\n') + 1
+    if (findTextSecrets(text.slice(0, end)).length > 0) return true
+    rest = text.slice(text.lastIndexOf('\n', Math.max(0, end - CONTEXT_LENGTH)) + 1)
+  }
+  return findTextSecrets(rest).length > 0
 }
 
 export class FileLoader implements Loader {
@@ -74,6 +104,8 @@ export class FileLoader implements Loader {
     this.#phase = 'searching'
     shown.rebuild()
     progress(true)
+    // Of larger files, only Save has to know the secrets.
+    const mayBeStored = (analysis.opensBatches = this.#size <= MAX_STORED_FILE_BYTES)
     const search: FrameSink = (index, bytes, gaps) => {
       analysis.skipTo(index)
       analysis.search(index, bytes, gaps)
@@ -81,6 +113,7 @@ export class FileLoader implements Loader {
     }
     await stored.readAgain(search, { skipsIndexes: true }).then(() => analysis.skipTo(stored.list.length), onFailure)
     analysis.drainCompleted()
+    if (mayBeStored && analysis.secrecy !== 'secret' && (await haveSecretText(this.#files))) analysis.secrecy = 'secret'
     this.#phase = this.#stop.signal.aborted ? 'stopped' : 'done'
     shown.rebuild()
     // Whether a Produce request without a response expected one, or was lost, is known only now.

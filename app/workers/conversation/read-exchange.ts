@@ -3,10 +3,11 @@ import {
   decodeAs,
   endpointsOf,
   framesOf,
-  hasSecrets,
+  describeSecrets,
+  findFrameSecrets,
   isFirst,
-  knownSecretsOf,
-  listSecretPaths,
+  marksFor,
+  listSecretMarks,
   sidesOf,
   specOf,
   toRecordFrame,
@@ -75,11 +76,10 @@ function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: rea
   const { spec = specOf(list, index, bytes), leftOut = [] } = list.omissions?.get(index) ?? {}
   const isMessage = list.kind(index) === 'message'
   const layout = decodeAs(bytes, spec)
-  const known = knownSecretsOf(list)
   const printed = list.printed.get(index)
-  const echoes = [...known.findEchoes(layout).map(({ path }) => path), ...listSecretPaths(printed)]
-  // The response may repeat a secret of its request, and the analysis may not have reached this exchange yet.
-  if (!list.isResponse(index)) known.learn(layout)
+  // This also learns the secrets of a request for its response: the analysis may not have reached this exchange yet.
+  const secrets = findFrameSecrets(list, index, bytes, gaps)
+  const marks = printed ? listSecretMarks(printed) : marksFor(layout, secrets)
   return {
     bytes,
     spec,
@@ -94,7 +94,6 @@ function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: rea
     holes: gaps.map(({ at }) => at),
     ...(isMessage && { correlationId: list.correlationId(index) }),
     worst: worstOf(layout.problems),
-    hasSecrets: hasSecrets(layout) || echoes.length > 0,
-    echoes,
+    ...describeSecrets(layout, marks),
   }
 }

@@ -42,6 +42,8 @@ export interface ConversationState {
   readonly duration: number | undefined
   /** Whether a password, a token or a key was found in the frames so far. */
   readonly hasSecrets: boolean
+  /** Whether Save may mask something: also a value that is not known to be harmless, or a batch that is not opened yet. */
+  readonly mayMask?: boolean
   /** Whether the files themselves hold session keys. */
   readonly hasKeys?: boolean
   /** The number of TLS connections that the right key log would decrypt. */
@@ -213,6 +215,9 @@ export type ConversationReply =
   | { readonly map: Uint8Array }
 
 /** The marks of the minimap, in ascending order of severity. */
+/** Larger files are not stored in the browser. */
+export const MAX_STORED_FILE_BYTES = 50_000_000
+
 export const MINIMAP_MARKS = ['none', 'rebalance', 'unanswered', 'error'] as const
 
 /** What is saved: the exchanges of the list, also those of the listed records, or only the one that begins with this frame. */

@@ -326,11 +326,11 @@ describe('text around the bytes', () => {
   const text = 'The proxy shows “00 00 00 0a 00 12 00 03 00 00 00 01 ff ff” and then nothing.'
 
   it('is shown behind the tree and the bytes, as it is in the JSON', async () => {
-    const { out } = await runWith(['decode', '--format', 'json'], text)
+    const { out } = await runWith(['decode', '--format', 'json', '--show-secrets'], text)
     const { skipped } = JSON.parse(out) as { skipped: { text: string }[] }
     expect(skipped.map((skip) => skip.text)).toEqual(['The proxy shows “', '” and then nothing.'])
     for (const format of ['tree', 'hex']) {
-      const shown = await runWith(['decode', '--format', format], text)
+      const shown = await runWith(['decode', '--format', format, '--show-secrets'], text)
       expect(shown.out).toContain('line 1, column 1: "The proxy shows “" (text around the bytes)\n')
       expect(shown.out).toContain('line 1, column 59: "” and then nothing." (text around the bytes)\n')
     }

@@ -1,12 +1,22 @@
 /** Finds the batches whose CRC is wrong, without reading their records. */
+import { ASTERISK } from '../../layout/secrets.ts'
+import { SecretScan } from '../../nested/secrets/secret-batches.ts'
 import { isSecretTopic } from '../../nested/secrets/secret-records.ts'
 import { hasMask } from '../../records/crc-problem.ts'
+import { BATCH_HEADER } from '../../records/value.ts'
 import { type Batch, hasRightChecksum, listBatches } from '../../records/walk-records.ts'
 import type { RecordSet } from '../facts/frame-details.ts'
 
-/** Masking a batch of a configuration topic breaks its CRC, which is no corruption. `topic` is a name or an id. */
+/** Masking a batch breaks its CRC, which is no corruption. `topic` is a name or an id. */
 export const hasWrongCrc = ({ bytes, isTruncated }: Batch, topic: string | undefined): boolean =>
-  !isTruncated && !hasRightChecksum(bytes, 0, bytes.length) && !(isSecretTopic(topic) && hasMask(bytes))
+  !isTruncated &&
+  !hasRightChecksum(bytes, 0, bytes.length) &&
+  !(hasMask(bytes) && (isSecretTopic(topic) || hasSecrets(bytes)))
+
+/** A masked record still has its key. Masked compressed content is all asterisks. */
+const hasSecrets = (batch: Uint8Array): boolean =>
+  batch.subarray(BATCH_HEADER).every((byte) => byte === ASTERISK) ||
+  new SecretScan(batch, {}).batches(0, batch.length).secrets.length > 0
 
 export function countWrongCrcs(
   bytes: Uint8Array,

@@ -1,9 +1,7 @@
 /** One occurrence of a record in a conversation. Its key and value are decoded on first use, with secrets masked. */
-import { sameBytes } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import { uint16At } from '../../bytes/numbers.ts'
 import { skipPrintableAscii } from '../../bytes/search-bytes.ts'
-import { utf8Decode, utf8Encode } from '../../bytes/utf8.ts'
 import { valueOf } from '../../frame/value-of.ts'
 import type { PrintedRecord } from '../../input/tools/printed-record.ts'
 import { opened } from '../../frame/nested-formats.ts'
@@ -13,7 +11,7 @@ import { toKafkaJson } from '../../message/kafka-json.ts'
 import type { RecordFormats } from '../../nested/field-formats.ts'
 import { decodeNested } from '../../nested/decode-nested.ts'
 import type { NestedFormat } from '../../nested/nested-format.ts'
-import { hasSecretProperty } from '../../nested/secrets/secret-records.ts'
+import { findRecordSecrets, isSecretValue, startsLikeConnectKey } from '../../nested/secrets/secret-records.ts'
 import { METADATA_RECORD } from '../../nested/catalog-formats.ts'
 import { everyRecord, type Long, type PlainRecord } from '../../records/walk-records.ts'
 import { detectHeader, mayBeSchemaHeader } from '../../nested/registry/framing.ts'
@@ -64,11 +62,6 @@ const MASKED: DecodedPart = { format: 'masked', text: MASK, hasSecrets: true }
 
 const UNKNOWN: DecodedPart = { format: 'unknown', text: '' }
 
-/** How Connect's configurations start. */
-const PROPERTIES = utf8Encode('{"properties":')
-const hasProperties = (bytes: Uint8Array, start = 0): boolean =>
-  bytes[start + 2] === PROPERTIES[2] && sameBytes(bytes.subarray(start, start + PROPERTIES.length), PROPERTIES)
-
 /** The first byte of U+FFFD, which marks bytes that were lost in a string. */
 const REPLACEMENT_START = 0xef
 
@@ -84,7 +77,7 @@ export const isPlainBatch = ({ schemas, formats, framedParts, isSecretTopic }: B
   !formats && !isSecretTopic && schemas.all.length === 0 && framedParts.size === 0
 
 const isLiteralPart = (bytes: Uint8Array, start: number, end: number): boolean =>
-  isSingleLine(bytes, start, end) && !hasProperties(bytes, start)
+  isSingleLine(bytes, start, end) && !startsLikeConnectKey(bytes, start)
 
 const isPlainHeaderKey = (bytes: Uint8Array, start: number, end: number): boolean =>
   skipPrintableAscii(bytes, start, end) === end && !mayBeSchemaHeader(bytes, start)
@@ -111,9 +104,9 @@ export class ListedRecord {
 
   /** Whether a key or value that is text needs no decoding: nothing gives it a schema, a problem or a mask. */
   get isPlain(): boolean {
-    const { value, headers } = this.raw
+    const { headers } = this.raw
     if (this.isUnknown('key') || this.isUnknown('value')) return false
-    if (!isPlainBatch(this.batch) || (value && hasProperties(value))) return false
+    if (!isPlainBatch(this.batch) || this.#hasSecrets()) return false
     return !detectHeader(headers, 'key') && !detectHeader(headers, 'value')
   }
 
@@ -171,9 +164,17 @@ export class ListedRecord {
     const own = this.#decodeOwn(bytes, format)
     if (own) return own
     const value = this.#resolve(bytes, 'value')
-    if (showSecrets) return value
-    const isConfig = isSecretTopic || (hasProperties(bytes) && key && /connector-|task-/.test(utf8Decode(key)))
-    return isConfig && (value.format === 'bytes' || hasSecretProperty(bytes, 0, bytes.length)) ? MASKED : value
+    // In such a topic, a record of an unknown type can have any secret.
+    const isUnread = isSecretTopic && value.format === 'bytes'
+    return !showSecrets && (isUnread || this.#hasSecrets()) ? MASKED : value
+  }
+
+  #hasSecrets(): boolean {
+    const { key, value } = this.raw
+    if (!value) return false
+    if (this.isUnknown('key') && isSecretValue(value)) return true
+    const { isSecretTopic: inSecretTopic, hasWrongCrc } = this.batch
+    return findRecordSecrets(key, value, { inSecretTopic, isDamaged: () => hasWrongCrc }).length > 0
   }
 
   #decodeOwn(bytes: Uint8Array, format: NestedFormat | undefined): DecodedPart | undefined {

@@ -22,7 +22,7 @@ import { ROOT_PATH } from '../../input/tools/printed-record.ts'
 import { SourceText } from '../../input/source-text.ts'
 import { Strays } from '../../input/strays.ts'
 import { textInBytes } from '../../input/text-in-bytes.ts'
-import { withEchoes } from '../../frame/choose-format.ts'
+import { withMarks } from '../../frame/choose-format.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import { bareSpec, type FrameSpec, UNRECOGNISED_FORMAT } from '../../frame/frame-spec.ts'
 import { KnownSecrets } from '../../nested/secrets/echoed-secrets.ts'
@@ -30,7 +30,7 @@ import { isJsonDocument } from '../../nested/values/json.ts'
 import { LOGGED_PROBLEM } from '../../input/prose/no-bytes.ts'
 import { findKafkaJsonFits } from '../../nested/values/detect-kafka-json.ts'
 import type { FindOptions, FoundFrame, FoundInput, StopSignal } from './found-frame.ts'
-import { contextOf, inspectNested, RequestsOfOtherForms } from './frame-context.ts'
+import { contextOf, describeSecrets, inspectNested, RequestsOfOtherForms } from './frame-context.ts'
 import { preferJoinedFields } from './joined-fields.ts'
 import { LoggedFrames } from './logged-frames.ts'
 import { literalAsValue, withoutRecordsLength, withRecordsLength, withReplacements } from './unframed.ts'
@@ -184,7 +184,7 @@ export function diagnoseFound(frame: FoundFrame, chosen: Parameters<typeof diagn
       : { ...frame.spec, ...chosen, expectedCorrelationId: frame.expectedCorrelationId },
     frame,
   )
-  const diagnosis = frame.echoes ? { ...found, layout: withEchoes(found.layout, frame.echoes) } : found
+  const diagnosis = frame.marks ? { ...found, layout: withMarks(found.layout, frame.marks) } : found
   if (!frame.spec.holes) return diagnosis
   // Bytes that are missing in the text are no mistake in the frame.
   const { rootCause: _, consequences: __, ...rest } = diagnosis
@@ -280,9 +280,9 @@ function frameOf(
     sure,
     candidates,
     layout,
-    ...inspectNested(layout, secrets),
+    ...inspectNested(layout, secrets, input.connection),
     // A frame masks its own secrets.
-    ...(input.hasSecret && spec.format.startsWith('reading:') && { hasSecrets: true, echoes: [ROOT_PATH] }),
+    ...(input.hasSecret && spec.format.startsWith('reading:') && describeSecrets(layout, [[ROOT_PATH, 'secret']])),
     ...(foreign && { worst: 'error' as const }),
     holes: holes.filter(({ at }) => at >= start && at <= end).map(({ at }) => at - start),
     leftOut: [],

@@ -1,4 +1,5 @@
 /** The result of a search, whatever its source: frames in order, each with the way to read it. Only types. */
+import type { SecretMark } from '../../nested/secrets/echoed-secrets.ts'
 import type { Candidate } from '../recognise/candidates.ts'
 import type { LogClock } from './log-timeline.ts'
 import type { Foreign } from '../diagnosis.ts'
@@ -68,8 +69,16 @@ export interface FoundFrame extends InputContext {
   readonly worst: Severity | 'none'
   /** Whether it contains a password, a token or a key. True when in doubt. */
   readonly hasSecrets: boolean
-  /** Paths of the error messages that repeat a secret of an earlier frame. The empty path is a value whose text shows one. */
-  readonly echoes?: readonly string[]
+  /**
+   * Whether all that is masked is only not known to be harmless.
+   * @internal
+   */
+  readonly isUnvetted?: boolean
+  /**
+   * The rows that other frames or the text show to be secret. The empty path is a value whose text shows a secret.
+   * @internal
+   */
+  readonly marks?: readonly SecretMark[]
   /** The bytes of a line break after it, which belong to no frame. */
   readonly newline?: number
   /** Offsets in the frame at which the input left bytes out. */

@@ -4,8 +4,8 @@ import { opened } from '../../frame/nested-formats.ts'
 import type { InputContext, InputForm } from '../../input/parsed-input.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { worstOf } from '../../layout/problem.ts'
-import { hasSecrets } from '../../layout/secrets.ts'
-import type { KnownSecrets } from '../../nested/secrets/echoed-secrets.ts'
+import { secrecyOfLayout, strongestOf } from '../../layout/secrets.ts'
+import { type KnownSecrets, type SecretMark, toMark } from '../../nested/secrets/echoed-secrets.ts'
 import type { FoundFrame } from './found-frame.ts'
 
 export const contextOf = (
@@ -22,15 +22,23 @@ export const contextOf = (
 })
 
 /** Finds the problems and secrets that show only in nested formats, or by comparison with earlier frames. */
-export function inspectNested(plain: Layout, known: KnownSecrets): Pick<FoundFrame, 'worst' | 'hasSecrets' | 'echoes'> {
+export function inspectNested(
+  plain: Layout,
+  known: KnownSecrets,
+  connection: InputContext['connection'],
+): Pick<FoundFrame, 'worst'> & FoundSecrets {
   const layout = opened(plain)
-  const echoes = known.findEchoes(layout).map(({ path }) => path)
-  known.learn(layout)
-  return {
-    worst: worstOf(layout.problems),
-    hasSecrets: hasSecrets(layout),
-    ...(echoes.length > 0 && { hasSecrets: true, echoes }),
-  }
+  const marks = known.findEchoes(layout, connection?.id).map(toMark)
+  known.learn(layout, connection?.id)
+  return { worst: worstOf(layout.problems), ...describeSecrets(layout, marks) }
+}
+
+type FoundSecrets = Pick<FoundFrame, 'hasSecrets' | 'isUnvetted' | 'marks'>
+
+export function describeSecrets(layout: Layout, marks: readonly SecretMark[]): FoundSecrets {
+  const secrecy = strongestOf([secrecyOfLayout(layout), ...marks.map(([, reason]) => reason)])
+  const isUnvetted = secrecy === 'unvetted'
+  return { hasSecrets: secrecy !== undefined, ...(isUnvetted && { isUnvetted }), ...(marks.length > 0 && { marks }) }
 }
 
 interface RequestInForm extends Pick<FoundFrame, 'connection'> {

@@ -97,7 +97,7 @@ export class LoggedFrames {
         start: 0,
         sure: !frame.isApiGuessed,
         candidates: [],
-        ...inspectNested(layout, this.secrets),
+        ...inspectNested(layout, this.secrets, frame.connection),
         leftOut,
         bytes,
         chunk: entry,

@@ -3,7 +3,7 @@
  */
 import { uint16At } from '../../bytes/numbers.ts'
 import type { InputChunk } from '../../input/parsed-input.ts'
-import { listSecretPaths, type PrintedPart } from '../../input/tools/printed-record.ts'
+import { listSecretMarks, type PrintedPart } from '../../input/tools/printed-record.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { formatNamed, isMarkerKey, markerKeyIn, opened } from '../../frame/nested-formats.ts'
@@ -49,7 +49,7 @@ export function toPrintedFrame({ bytes, printed }: InputChunk, chunk: number, st
     candidates: [],
     holes: [],
     leftOut: [],
-    ...(masked && { echoes: listSecretPaths(printed) }),
+    ...(masked && { marks: listSecretMarks(printed) }),
     get layout() {
       return decode()
     },

@@ -1,6 +1,8 @@
 /** Recognises the bytes of other protocols that reach a Kafka port, or a Kafka client, by mistake. */
 import { RECORD_TYPE_NAMES } from '../../net/tls/record-splitter.ts'
 import { hexEncode } from '../../bytes/hex.ts'
+import { MASK } from '../../layout/secrets.ts'
+import { findTextSecrets } from '../../nested/secrets/text-secrets.ts'
 import type { ExplanationDetails, Foreign, ForeignProtocol } from '../diagnosis.ts'
 
 /** The methods of HTTP/1.1, each with the space after it. */
@@ -51,7 +53,8 @@ const PROXY_V2_SIGNATURE = '0d0a0d0a000d0a515549540a'
 function detectByPrefix(bytes: Uint8Array, text: string): DetectedProtocol | undefined {
   if (hexEncode(bytes.subarray(0, 12)) === PROXY_V2_SIGNATURE || text.startsWith('PROXY '))
     return { protocol: 'proxy', facts: {} }
-  const line = text.split(/\r?\n/, 1)[0] ?? ''
+  const secret = Math.min(...findTextSecrets(text).map(({ start }) => start))
+  const line = (secret < text.length ? text.slice(0, secret) + MASK : text).split(/\r?\n/, 1)[0] ?? ''
   if (METHODS.some((method) => text.startsWith(method))) return { protocol: 'http-request', facts: { line } }
   if (text.startsWith('HTTP/') || text === 'HTTP') return { protocol: 'http-response', facts: { line } }
   if (text.startsWith('PRI * HTTP/2')) return { protocol: 'http2', facts: { line } }

@@ -83,6 +83,17 @@ function afterWord(text: string, at: number, end: number): number {
 const isPadded = (text: string, start: number, end: number): boolean =>
   text[end] === '=' && (end - start + /^=+/.exec(text.slice(end, end + 3))![0].length) % 4 === 0
 
+/** The digits of a frame's size and header, up to its client id. */
+const MIN_CUT_DIGITS = 24
+const TRUNCATION_MARK = /^\s?(?:\.\.|…|\W{0,3}truncated)/
+
+/** Whether a logger has truncated a frame inside a byte. */
+const isCutInByte = (text: string, start: number, end: number): boolean =>
+  (end - start) % 2 !== 0 &&
+  end - start > MIN_CUT_DIGITS &&
+  text.startsWith('0000', start) &&
+  TRUNCATION_MARK.test(text.slice(end, end + 14))
+
 /** Where pieces of digits with the same separator start and end. */
 function piecesFrom(text: string, start: number, end: number): number[] {
   const pieces: number[] = []
@@ -94,6 +105,7 @@ function piecesFrom(text: string, start: number, end: number): number[] {
     const length = stop - from
     if (length === 0 || (stop < end && isWordPart(text.charCodeAt(stop))) || isPadded(text, from, stop)) break
     const first = pieces.length > 0 ? pieces[1]! - pieces[0]! : length
+    if (pieces.length === 0 && isCutInByte(text, from, stop)) return [from, stop - 1]
     // All pieces have the same length; the last may be shorter.
     if (length % 2 !== 0 || length > first) break
     pieces.push(from, stop)

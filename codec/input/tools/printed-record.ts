@@ -1,4 +1,5 @@
 /** What a tool's output says about a record. */
+import type { SecretMark } from '../../nested/secrets/echoed-secrets.ts'
 import type { RecordHeader } from '../../records/value.ts'
 
 /**
@@ -62,10 +63,10 @@ export interface PrintedPart {
 export const asShown = (record: PrintedRecord, showSecrets = false): PrintedRecord =>
   showSecrets || !record.masked ? record : { ...record, ...record.masked }
 
-/** The paths for `withEchoes`: the root, if this key or value has a secret. */
-export function listSecretPaths(printed: PrintedPart | undefined): string[] {
+/** The root, if this key or value has a secret. */
+export function listSecretMarks(printed: PrintedPart | undefined): SecretMark[] {
   const masked = printed?.record.masked
-  return masked && masked[printed.part] !== printed.record[printed.part] ? [ROOT_PATH] : []
+  return masked && masked[printed.part] !== printed.record[printed.part] ? [[ROOT_PATH, 'secret']] : []
 }
 
 export const ROOT_PATH = ''

@@ -77,9 +77,9 @@ it.each([
   expect(records([line, line, ...VALUES, line].join('\n'))).toEqual(records(VALUES.join('\n')))
 })
 
-it('names the prefix that it removed', () => {
+it('says that it removed a prefix, which can hold any text', () => {
   const input = parseInput(VALUES.map((value) => `app-1  | k\t${value}`).join('\n'))
-  expect(isInputProblem(input) || describeReading(input)).toEqual(['Line prefixes such as "app-1  |" were removed.'])
+  expect(isInputProblem(input) || describeReading(input)).toEqual(['Line prefixes were removed.'])
 })
 
 it('keeps the time of each line, and the position of each character', () => {

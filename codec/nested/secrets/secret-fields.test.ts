@@ -37,8 +37,8 @@ const maskedText = (bytes: Uint8Array, spec: Parameters<typeof decodeAs>[1]): st
 
 describe('the list of fields', () => {
   it('names fields that exist', () => {
-    for (const [message, { fields = [], hasConfigs }] of SECRET_PLACES)
-      for (const field of [...fields, ...(hasConfigs ? ['Name', 'Value'] : [])])
+    for (const [message, { fields = [], configs }] of SECRET_PLACES)
+      for (const field of [...fields, ...(configs ? ['Name', 'Value'] : [])])
         expect(schemaToJson(getMessage(message))).toContain(`"name": "${field}"`)
   })
 
@@ -102,7 +102,7 @@ describe('a frame', () => {
     for (const masked of maskedIn('DescribeConfigs', 'response', { results }, 3)) expect(masked).toBe('a now,a before')
   })
 
-  it('that is broken has the rest masked only if it may have a secret configuration', () => {
+  it('that is broken has the rest masked also without the name of a secret, because it may be for a broker', () => {
     const broken = (name: string): string => {
       const resources = [{ resourceType: 4, resourceName: '1', configs: [{ name, value: SECRET }] }]
       const bytes = encodeFrame({ side: 'request', apiKey: 33, version: 1, body: { resources, validateOnly: false } })
@@ -111,7 +111,7 @@ describe('a frame', () => {
       return maskedText(bytes, { format: 'size+header+body', side: 'request' })
     }
     expect(broken('ssl.key.password')).toContain(SECRET)
-    expect(broken('retention.ms')).toBe('')
+    expect(broken('retention.ms')).toContain(SECRET)
   })
 })
 
@@ -123,7 +123,7 @@ it('masks the same in records of the metadata log', () => {
   }
   const config = { resourceType: 4, resourceName: '1', name: 'ssl.key.password', value: SECRET }
   expect(record(4, 'ConfigRecord', config)).toBe(SECRET)
-  expect(record(4, 'ConfigRecord', { ...config, name: 'retention.ms' })).toBe('')
+  expect(record(4, 'ConfigRecord', { ...config, resourceType: 2, name: 'retention.ms' })).toBe('')
   const user = { name: 'alice', mechanism: 1, salt: utf8Encode('salt'), iterations: 4096 }
   const keys = { storedKey: utf8Encode('stored'), serverKey: utf8Encode('server') }
   expect(record(11, 'UserScramCredentialRecord', { ...user, ...keys })).toBe('salt,stored,server')

@@ -7,7 +7,7 @@ export interface SecretPlaces {
   /** Whether it carries the token of a login. */
   readonly isLogin?: true
   /** `Name` and `Value`, and in some responses `IsSensitive` after them. */
-  readonly hasConfigs?: true
+  readonly configs?: 'of resources' | 'of topics'
   readonly hasRecords?: true
 }
 
@@ -21,12 +21,12 @@ export const SECRET_PLACES: ReadonlyMap<string, SecretPlaces> = new Map<string, 
   ['RenewDelegationTokenRequest', { fields: ['Hmac'] }],
   ['ExpireDelegationTokenRequest', { fields: ['Hmac'] }],
   ['UserScramCredentialRecord', { fields: ['Salt', 'StoredKey', 'ServerKey'] }],
-  ['AlterConfigsRequest', { hasConfigs: true }],
-  ['IncrementalAlterConfigsRequest', { hasConfigs: true }],
-  ['DescribeConfigsResponse', { hasConfigs: true }],
-  ['CreateTopicsRequest', { hasConfigs: true }],
-  ['CreateTopicsResponse', { hasConfigs: true }],
-  ['ConfigRecord', { hasConfigs: true }],
+  ['AlterConfigsRequest', { configs: 'of resources' }],
+  ['IncrementalAlterConfigsRequest', { configs: 'of resources' }],
+  ['DescribeConfigsResponse', { configs: 'of resources' }],
+  ['CreateTopicsRequest', { configs: 'of topics' }],
+  ['CreateTopicsResponse', { configs: 'of topics' }],
+  ['ConfigRecord', { configs: 'of resources' }],
   ['ProduceRequest', { hasRecords: true }],
   ['FetchResponse', { hasRecords: true }],
   ['FetchSnapshotResponse', { hasRecords: true }],

@@ -64,6 +64,12 @@ describe.each([
 
 it.each([
   ['SASL_PASSWORD=${LOGIN:-made-up}', 'made-up'],
+  ['ENV KAFKA_SASL_PASSWORD made-up \r\nRUN app', 'made-up'],
+  ['ENV PASSWORD "made up"', '"made up"'],
+  ['{"log":"sasl.password made-up\\n"}', 'made-up'],
+  ['-----BEGIN RSA PRIVATE KEY-----\nMadeUp\nMadeUp==\n-----END RSA PRIVATE KEY-----', 'MadeUp\nMadeUp=='],
+  ['-----BEGIN PRIVATE KEY-----\nMadeUp', 'MadeUp'],
+  ['MadeUpMadeUpMadeUp\n-----END PRIVATE KEY-----', 'MadeUpMadeUpMadeUp\n'],
   ['KAFKA_CLIENT_PASSWORDS=first,second', 'first,second'],
 ])('%s has the secret %s', (text, secret) => expect(secretsOf(text)).toContain(secret))
 
@@ -91,6 +97,12 @@ it.each([
   'ssl.key.password = \n\tssl.protocol = TLSv1.3',
   'sasl.jaas.config = [hidden]',
   'password=""',
+  'sasl.password = [redacted]',
+  'KAFKA_SASL_PASSWORD is required',
+  'ENV KAFKA_SASL_PASSWORD ${LOGIN}',
+  'Invalid username or password for alice',
+  'Wrong password again',
+  'the file must start with -----BEGIN PRIVATE KEY----- and a line break',
   'password: ********',
   'Authentication failed: Invalid username or password',
   'PLAINTEXT://broker:9092,SSL://broker:9093',

@@ -1,7 +1,7 @@
 /** The fields that a picture has room for. */
 import type { Range } from '../../bytes/range.ts'
 import type { Layout } from '../../layout/layout.ts'
-import { hexPairs, secretsIn } from '../../layout/secrets.ts'
+import { findSecrets, hexPairs } from '../../layout/secrets.ts'
 import type { Region } from '../../layout/shape.ts'
 import { formatQuantity } from '../../bytes/quantities.ts'
 import { NULL_LENGTH } from '../row/labels.ts'
@@ -24,7 +24,7 @@ export function shownParts(
   layout: Layout,
   range: Range,
   showSecrets: boolean,
-  secrets: readonly Range[] = secretsIn(layout),
+  secrets: readonly Range[] = showSecrets ? [] : findSecrets(layout),
 ): ShownPart[] {
   const pairs = (start: number, end: number): string[] => hexPairs(layout.bytes, showSecrets ? [] : secrets, start, end)
   // Excerpts have room only for a short name of the tag count. Pictures use the tree's.

@@ -8,7 +8,7 @@ import type { FrameFacts } from '../../analysis/facts/frame-facts.ts'
 import { type TopicIndex, topicIndexOf } from '../../analysis/facts/topic-index.ts'
 import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import type { CaveatCounts } from '../../conversation/coverage.ts'
-import { findFrameSecrets, learnSecrets } from '../../conversation/frame-secrets.ts'
+import { findFrameSecrets, learnSecrets, OPENS_ALL } from '../../conversation/frame-secrets.ts'
 import type { FrameSink, Gap } from '../../conversation/kafka-stream.ts'
 import { ConversationNotes } from '../../analysis/notes.ts'
 import { maskBytes } from '../../layout/secrets.ts'
@@ -29,7 +29,7 @@ export interface WriterOptions {
   readonly format?: ConversationFormat
   readonly filter?: Filter
   readonly showSecrets?: boolean
-  /** Faster decoders of the host, by codec, for searching and printing records. */
+  /** Faster decoders of the host, by codec, for searching, printing and masking records. */
   readonly decompressors?: Decompressors
   /** Writes unanswered requests at the end, not when their connection closes. Not for pcapng, where the close must follow them. */
   readonly unansweredLast?: boolean
@@ -294,7 +294,9 @@ export class ConversationWriter {
   #writeFrame({ index, bytes, gaps, position }: Frame, known = this.#options.factsOf?.(index)): void {
     const list = this.#list
     this.#records?.learnSaved({ index, bytes, gaps })
-    const secrets = this.#options.showSecrets === true ? [] : findFrameSecrets(list, index, bytes, gaps)
+    const { showSecrets, decompressors } = this.#options
+    const secrets =
+      showSecrets === true ? [] : findFrameSecrets(list, index, bytes, gaps, { ...OPENS_ALL, decompressors })
     const mark = isFirst(list, index) ? this.#omissions?.keep(index) : undefined
     if (this.#lines) {
       const facts = known ?? (this.#notes ??= new ConversationNotes(list)).take(index, bytes, gaps)

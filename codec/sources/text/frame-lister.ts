@@ -54,7 +54,9 @@ export class FrameLister {
     const { spec, bytes, correlationId = 0, time, partner, closed } = frame
     const connection = this.connect(frame.connection)
     const isLoneValue = !frame.printed && kindOfFormat(spec.format) === 'printed-record'
-    const printed = isLoneValue ? toLoneValue(bytes, frame.echoes?.includes(ROOT_PATH) === true) : frame.printed
+    const printed = isLoneValue
+      ? toLoneValue(bytes, frame.marks?.some(([path]) => path === ROOT_PATH) === true)
+      : frame.printed
     // A record is listed once, with its value.
     const isExtraKey = printed?.part === 'key' && printed.record.value !== null
     const ownKind = printed ? 'printed-record' : hasHeader(spec) && spec.side ? 'message' : kindOfFormat(spec.format)

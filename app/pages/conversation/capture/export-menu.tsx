@@ -64,7 +64,7 @@ export function ExportMenu(labels: MenuLabels) {
   const isSearching = state?.isFiltering === true && state.phase !== 'live'
   // Log segments and other broker files were never sent, so they cannot be saved as a capture.
   const isTraffic = (state?.brokers ?? 0) > 0
-  const mayHaveSecrets = state?.hasSecrets === true || state?.phase === 'reading' || state?.phase === 'searching'
+  const mayHaveSecrets = state?.mayMask === true || state?.phase === 'reading' || state?.phase === 'searching'
   const all = count === 1 ? 'One exchange' : `All ${formatNumber(count)} exchanges in the list`
   // Of the formats, only a capture has the connections that failed.
   const isEmptyAs = (form: ExportForm): boolean =>

@@ -204,7 +204,7 @@ function TextView({ lacksText, isTyping }: TextViewProps) {
 
 function Notes({ showsBytes }: { readonly showsBytes: boolean }) {
   const paste = usePaste()
-  const hasSecrets = usePasteState(({ found }) => paste.documents.hasSecrets(found))
+  const hasSecrets = usePasteState(({ found }) => paste.documents.secrecyOf(found) === 'secret')
   const hasDiscarded = usePasteState(({ discarded }) => discarded !== undefined)
   const undo = (): void => {
     paste.undoDiscarding()

@@ -140,7 +140,7 @@ function createOpenPaste(paste: Paste, first: string, readAt: number | undefined
 /** The snapshot to store: null if nothing was read, `secret` if it must not be stored. */
 function createSnapshot({ paste, field }: OpenPaste, pasted: Pasted): DocumentSnapshot | null | 'secret' {
   const { text, file, form, linkedForm, part, found, selected, selectedError, status } = pasted
-  if (paste.documents.hasSecrets(found)) return 'secret'
+  if (!paste.documents.mayBeStored(found)) return 'secret'
   if (!found || status !== 'read') return null
   const { frames } = found
   const edited = listEdits(paste, frames)

@@ -13,6 +13,7 @@ import {
 import { type StoreApi, useStore } from 'zustand'
 import { formatCount, formatNumber, type Range, visibleText } from '../../../../codec/index.ts'
 import { schemaStore } from '../../../document/schema-store.ts'
+import { nameSecrecy } from '../../../document/secret-content.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import type { ShownBytes } from '../../../document/shown-bytes.ts'
 import { withLineFeeds } from '../../../features/paste/accept-input.ts'
@@ -56,9 +57,11 @@ export function TextEditor({ shown, item, faults, isTyping, children }: TextEdit
   const isOriginal = inBox.outdated.length > 0 && text !== ''
   const isEmpty = usePasteState(({ status }) => status === 'empty')
   const awaitsFrames = usePasteState(({ status, found }) => status === 'reading' && !found)
-  const hasSecrets = usePasteState(({ found }) => paste.documents.hasSecrets(found))
+  const secrecy = usePasteState(({ found }) => paste.documents.secrecyOf(found))
   const secretsShown = useView((view) => view.secretsShown)
-  const [isRevealed, setRevealed] = useState(isTyping)
+  const typed = usePasteState((state) => state.text)
+  const [revealed, setRevealed] = useState(isTyping ? typed : undefined)
+  const isRevealed = revealed === typed
   const [isOpen, setOpen] = useState(isRevealed)
   const [isJustPasted, setJustPasted] = useState(!isRevealed)
   const selection = useTextSelection()
@@ -66,16 +69,16 @@ export function TextEditor({ shown, item, faults, isTyping, children }: TextEdit
   const isCut = useFittedHeight(scroller, shown, isOpen, faulty) || text.length > MAX_MARKED_TEXT
   const unmarked = text.length > MAX_MARKED_TEXT && item?.kind === 'error' ? item.ranges[0] : undefined
   useEffect(() => showUnmarked(unmarked), [unmarked])
-  if (hasSecrets && !secretsShown && !isRevealed)
+  if (secrecy && !secretsShown && !isRevealed)
     return (
       <div className="paste-source is-masked">
-        <Phrase>The text is hidden because it holds a password or a token.</Phrase>
+        <Phrase>{`The text is hidden because it holds ${nameSecrecy(secrecy)}.`}</Phrase>
         <Button
           id={PASTE_FIELD}
           variant="line"
           ref={takeLostFocus}
           onKeyDown={(event) => undoOnKey(paste, event)}
-          onClick={() => setRevealed(true)}
+          onClick={() => setRevealed(typed)}
         >
           Show text
         </Button>
@@ -87,8 +90,10 @@ export function TextEditor({ shown, item, faults, isTyping, children }: TextEdit
   }
   const onInput = ({ inputType, data }: InputEvent): void => {
     const isKeystroke = data?.length === 1 || /^deleteContent|^insertLineBreak/.test(inputType)
-    // The box must not vanish while a secret is typed. A pasted one is hidden, unless the text showed one already.
-    setRevealed(isKeystroke || hasSecrets || inputType.includes('Composition'))
+    // The box must not vanish while a secret is typed. A pasted text is not revealed, also not by a key before it is read.
+    const isTyped = isKeystroke || inputType.includes('Composition')
+    const isAllowed = isRevealed || paste.state.status !== 'reading'
+    setRevealed(isTyped && isAllowed ? findBox()?.value : undefined)
     setJustPasted(!isKeystroke)
     if (isKeystroke || isEmpty) setOpen(isKeystroke)
   }

@@ -1,0 +1,53 @@
+/** Whether the records of a frame have secrets. No rows are made, because every saved frame passes through here. */
+import { int32At } from '../bytes/numbers.ts'
+import { utf8Decode } from '../bytes/utf8.ts'
+import { uuidText } from '../bytes/uuid.ts'
+import { getApi } from '../catalog/apis.ts'
+import { type FrameSpec, headerStart } from '../frame/frame-spec.ts'
+import { headerVersionOf, messageOf, resolveHeader } from '../frame/header.ts'
+import { type Secrecy, secrecyOf, type SecretRange } from '../layout/secrets.ts'
+import { Skimmer } from '../message/skim.ts'
+import { PARTITION_FIELDS, TOPIC_FIELDS } from '../nested/secrets/record-rows.ts'
+import { mayBeSecretPartition, type ScanOptions, SecretScan } from '../nested/secrets/secret-batches.ts'
+import { isSecretTopic } from '../nested/secrets/secret-records.ts'
+import { resolveMessage } from '../schema/resolve.ts'
+
+type Label = 'topic' | 'topicId' | 'partition' | 'records'
+
+let visit: (label: Label, start: number, end: number) => void
+const skimmer = /* @__PURE__ */ new Skimmer<Label>(
+  ({ name, type }) => {
+    if (type.kind === 'records') return 'records'
+    if (TOPIC_FIELDS.has(name)) return type.kind === 'uuid' ? 'topicId' : 'topic'
+    return PARTITION_FIELDS.has(name) ? 'partition' : undefined
+  },
+  (label, start, end) => visit(label, start, end),
+)
+
+/** For a message with records, of a known API. A newer version is read as the latest known one. */
+export function judgeRecordFrame(bytes: Uint8Array, spec: FrameSpec, options: ScanOptions): Secrecy | undefined {
+  const { side = 'request', apiKey = -1 } = spec
+  const api = getApi(apiKey)!
+  const version = Math.max(0, Math.min(spec.version ?? 0, api.versions.hi))
+  let found: SecretRange[] = []
+  let inSecretTopic = false
+  let { opens } = options
+  visit = (label, start, end) => {
+    if (label === 'topic') inSecretTopic = isSecretTopic(utf8Decode(bytes.subarray(start, end)))
+    else if (label === 'topicId') inSecretTopic = isSecretTopic(uuidText(bytes.subarray(start, end)))
+    else if (label === 'partition') opens = mayBeSecretPartition(int32At(bytes, start)) ? options.opens : undefined
+    else if (start < end && secrecyOf(found) !== 'secret') {
+      const scan = new SecretScan(bytes, { inSecretTopic, opens, decompressors: options.decompressors })
+      found = found.concat(scan.batches(start, end).secrets)
+    }
+  }
+  const body = skimmer.scan(
+    resolveHeader(side, headerVersionOf(api, side, version)),
+    bytes,
+    headerStart(spec),
+    bytes.length,
+  )
+  const end = body < 0 ? body : skimmer.scan(resolveMessage(messageOf(api, side), version), bytes, body, bytes.length)
+  if (end === bytes.length || found.length > 0) return secrecyOf(found)
+  return secrecyOf(new SecretScan(bytes, options).unread(0, bytes.length).secrets)
+}

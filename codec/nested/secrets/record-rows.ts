@@ -1,0 +1,66 @@
+/** Finds the record sets of a layout, with their topics and partitions, and has `SecretScan` judge them. */
+import type { Layout } from '../../layout/layout.ts'
+import { isBroken } from '../../layout/problem.ts'
+import { readValue } from '../../layout/read-value.ts'
+import type { SecretRange } from '../../layout/secrets.ts'
+import { createShapeFilter } from '../../layout/shape-filter.ts'
+import type { Tape } from '../../layout/tape.ts'
+import { hasRightChecksum } from '../../records/walk-records.ts'
+import { mayBeSecretPartition, type ScanOptions, SecretScan } from './secret-batches.ts'
+import { isSecretTopic } from './secret-records.ts'
+
+export const TOPIC_FIELDS: ReadonlySet<string> = new Set(['Topic', 'Name', 'TopicId'])
+export const PARTITION_FIELDS: ReadonlySet<string> = new Set(['Index', 'PartitionIndex'])
+
+const findRecordShapes = createShapeFilter(
+  ({ role, code }) => role === 'record' || role === 'batch' || code === 'records' || code === 'compactRecords',
+)
+const holdsRecords = (tape: Tape): boolean => findRecordShapes(tape).length > 0
+const isMalformed = ({ problems }: Tape): boolean => problems.some(({ severity }) => isBroken(severity))
+
+/** `inSecretTopic` is for records whose topic no field names. `origin` is the batch of decompressed records. */
+export function findSecretsOfRecords(tape: Tape, options: ScanOptions, origin?: Layout['origin']): SecretRange[] {
+  const { bytes } = tape
+  const found: SecretRange[] = []
+  const lineage: number[] = []
+  let { inSecretTopic = false, opens } = options
+  /** Where the last whole batch or record ends. */
+  let readEnd = 0
+  const isUnsure = isMalformed(tape)
+  const scan = (): SecretScan => new SecretScan(bytes, { ...options, inSecretTopic, opens })
+  const add = ({ secrets }: SecretScan): void => secrets.forEach((range) => found.push(range))
+  for (let row = holdsRecords(tape) ? 0 : Infinity; row < tape.length; row++) {
+    const { role, region, name } = tape.shape(row)
+    const depth = tape.depthOf(row)
+    lineage[depth] = row
+    if (role === 'batch' || role === 'message' || role === 'opaqueMessage' || role === 'record') {
+      const parent = lineage[depth - 1] ?? row
+      const [start, end] = [tape.start(row), tape.end(parent)]
+      add(role === 'record' ? scan().records(start, end, () => isFromDamagedBatch(origin)) : scan().batches(start, end))
+      if (isUnsure) add(new SecretScan(bytes, options).unread(readEnd, start))
+      readEnd = end
+      row = tape.subtreeEnd(parent) - 1
+    } else if (role === 'undecoded' || role === 'opaque') add(scan().unread(tape.start(row), tape.end(row)))
+    else if (region !== 'request' && region !== 'response') continue
+    else if (TOPIC_FIELDS.has(name))
+      inSecretTopic = options.inSecretTopic === true || isSecretTopic(readValue(tape, row))
+    else if (PARTITION_FIELDS.has(name))
+      opens = mayBeSecretPartition(Number(readValue(tape, row))) ? options.opens : undefined
+  }
+  if (!isUnsure) return found
+  // After a wrong length, the rest of a secret can be decoded as any field.
+  const isRestSecret = found.some(({ end }) => end === readEnd)
+  add(new SecretScan(bytes, { ...options, inSecretTopic: isRestSecret }).unread(readEnd, bytes.length))
+  return found
+}
+
+function isFromDamagedBatch(origin: Layout['origin']): boolean {
+  if (!origin) return false
+  const { layout, row } = origin
+  const batch = layout.parent(row)
+  return !hasRightChecksum(layout.bytes, layout.start(batch), layout.end(batch))
+}
+
+/** The secrets of a layout's records, also of compressed ones, which decoding does not mark. `isOpen` gets the offset of their content. */
+export const findCompressedSecrets = (layout: Layout, isOpen?: (start: number) => boolean): SecretRange[] =>
+  layout.origin ? [] : findSecretsOfRecords(layout.tape, { opens: (start) => isOpen?.(start) !== true })

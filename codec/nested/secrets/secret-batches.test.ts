@@ -1,0 +1,64 @@
+import { describe, expect, it } from 'vitest'
+import { utf8Encode } from '../../bytes/utf8.ts'
+import { decodeFrame, decodeRecords } from '../../frame/decode.ts'
+import { findSecrets, maskSecrets } from '../../layout/secrets.ts'
+import { encodeRecords } from '../../records/record-set.ts'
+import { findLeak, jsonRecord, plantRecord, RECORD_KINDS, withRecords } from '../../testdata/planted-secrets.ts'
+
+const SECRET = 'QzXgWvJqZxGjQwXz'
+const CODECS = [0, 1, 2, 3, 4]
+const connector = RECORD_KINDS.connector!(SECRET)
+
+const ORDINARY = [
+  jsonRecord('task-17', { properties: { owner: 'ann' } }),
+  jsonRecord('task-import-3', { status: 'done' }),
+  jsonRecord('connector-7', { type: 'Feature', properties: { name: 'Park' } }),
+  jsonRecord('place-1', { properties: { key: 'a' } }),
+  jsonRecord('commit-pg', { tasks: 1 }),
+  jsonRecord('log', 'db.password is not set'),
+  { key: utf8Encode('session-key'), value: utf8Encode('abc') },
+  { key: null, value: Uint8Array.of(1, 4, 0, 9, 9, 9, 9) },
+].map(({ key, value }, offsetDelta) => ({ key, value, offsetDelta }))
+
+describe.each(CODECS)('with the codec %i', (attributes) => {
+  it('ordinary records are not masked, wherever their frame ends', async () => {
+    const [frame] = withRecords('Produce', await encodeRecords([{ attributes, records: ORDINARY }])) as [Uint8Array]
+    expect(findSecrets(decodeFrame(frame))).toEqual([])
+    // Where a record ends before its value has shown what it is, nothing is left to mask but `{"`.
+    const masked = [...frame.keys()].flatMap((end) => findSecrets(decodeFrame(frame.subarray(0, end))))
+    expect(masked.filter(({ start, end }) => attributes === 0 && end - start > 8)).toEqual([])
+  })
+
+  it.each([1, 3, 500])('the last of %i records is masked, and the batches around it stay', async (count) => {
+    const other = await encodeRecords([{ attributes, records: ORDINARY }])
+    const { batch } = await plantRecord('Produce', connector, attributes, count)
+    const masked = maskSecrets(decodeRecords(new Uint8Array(Buffer.concat([other, batch, other]))))
+    expect([masked.subarray(0, other.length), masked.subarray(-other.length)]).toEqual([other, other])
+    const asterisks = masked.subarray(other.length, -other.length).filter((byte, at) => byte !== batch[at]).length
+    if (attributes === 0) expect(asterisks).toBe(connector.value.length)
+    else expect(new Set(masked.subarray(other.length + 61, -other.length))).toEqual(new Set([0x2a]))
+  })
+})
+
+it.each([0, 1, 2, 3].flatMap((attributes) => ([0, 1] as const).map((magic) => [magic, attributes] as const)))(
+  'masks a message of magic %i with the codec %i',
+  async (magic, attributes) => {
+    const set = await encodeRecords([{ magic, attributes, records: [{ key: connector.key, value: connector.value }] }])
+    expect(findSecrets(decodeRecords(set)).map(({ end }) => end)).toEqual([set.length])
+  },
+)
+
+it('opens only the batches of partition 0', async () => {
+  const { batch } = await plantRecord('Produce', connector, 1, 1)
+  const counts = [0, 1].map(
+    (partition) => findSecrets(decodeFrame(withRecords('Produce', batch, partition)[0]!)).length,
+  )
+  expect(counts).toEqual([1, 0])
+})
+
+it('masks only the value of a record behind a megabyte of others', { tags: 'slow' }, async () => {
+  const { frames } = await plantRecord('Produce', connector, 0, 40_000)
+  const layout = decodeFrame(frames[0]!)
+  expect(findSecrets(layout).map(({ start, end }) => end - start)).toEqual([connector.value.length])
+  expect(findLeak(maskSecrets(layout).subarray(-200), SECRET)).toBeUndefined()
+})

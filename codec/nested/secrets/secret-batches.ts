@@ -1,0 +1,194 @@
+/**
+ * Finds the secrets in batches by judging each record, without making rows. Bytes that cannot be split into records are
+ * masked if they show a record with a secret, or if their topic or their neighbours have secrets.
+ */
+import { int32At } from '../../bytes/numbers.ts'
+import { type Secrecy, type SecretRange, secrecyOf, toSecretRange } from '../../layout/secrets.ts'
+import { BatchCursor } from '../../records/batch-header.ts'
+import { type Codec, codecOf } from '../../records/compression/codecs.ts'
+import { decompressContent, type Decompressors } from '../../records/decompress.ts'
+import { findValidBatch } from '../../records/unaligned.ts'
+import { BATCH_HEADER, MESSAGE_HEAD } from '../../records/value.ts'
+import { hasRightChecksum, RecordCursor } from '../../records/walk-records.ts'
+import {
+  findRecordSecrets,
+  findStraySecrets,
+  startsLikeConnectKey,
+  startsLikeSecretMetadata,
+} from './secret-records.ts'
+
+/** Connect's config topic and the metadata log have only partition 0. */
+export const mayBeSecretPartition = (partition: number | undefined): boolean => (partition ?? 0) <= 0
+
+export interface ScanOptions {
+  readonly inSecretTopic?: boolean
+  /** Whether to open the compressed content at this offset. By default, none is opened. */
+  readonly opens?: ((start: number) => boolean) | undefined
+  readonly decompressors?: Decompressors | undefined
+}
+
+/** Twice the default of max.request.size. Longer content gets a buffer of its own. */
+const SCRATCH_BYTES = 2 << 20
+let scratch: Uint8Array | undefined
+
+/** Before its value, a record of Connect has a few numbers and a connector's name. */
+const MAX_RECORD_HEAD = 300
+
+/** The first four bytes of the streams that clients write. Snappy has them only in the Java client's framing. */
+function codecStartingAt(bytes: Uint8Array, at: number): Codec | undefined {
+  const start = int32At(bytes, at) >>> 0
+  if (start === 0x1f8b0800) return 'gzip'
+  if (start === 0x82534e41) return 'snappy'
+  if (start === 0x04224d18) return 'lz4'
+  return start === 0x28b52ffd ? 'zstd' : undefined
+}
+
+/** One record set, or the content of one compressed batch. */
+export class SecretScan {
+  readonly #found: SecretRange[] = []
+  readonly #unread: SecretRange[] = []
+  readonly #cursor: RecordCursor
+
+  constructor(
+    readonly bytes: Uint8Array,
+    readonly options: ScanOptions,
+  ) {
+    this.#cursor = new RecordCursor(bytes)
+  }
+
+  /** Can overlap. One is empty if the bytes end just before a secret. */
+  get secrets(): SecretRange[] {
+    const secrecy = this.options.inSecretTopic === true ? 'secret' : secrecyOf(this.#found)
+    if (!secrecy) return []
+    const unread = this.#unread.filter(({ start, end }) => start < end)
+    return this.#found.concat(unread.map(({ start, end }) => toSecretRange(start, end, secrecy)))
+  }
+
+  batches(start: number, end: number): this {
+    const batch = new BatchCursor().open(this.bytes, start, end)
+    while (batch.next()) this.#batch(batch, Math.min(end, batch.start + batch.size))
+    // A preallocated segment ends with zeros.
+    const hasRest = !batch.endsInHeader && this.bytes.subarray(batch.start, end).some((byte) => byte !== 0)
+    return hasRest ? this.unread(batch.start, end) : this
+  }
+
+  #batch(batch: BatchCursor, end: number): void {
+    const { start, magic, isTruncated } = batch
+    let isDamaged: boolean | undefined
+    const checksDamage = (): boolean => (isDamaged ??= !isTruncated && !hasRightChecksum(this.bytes, start, end))
+    if (batch.isLegacy) this.#message(batch, end, checksDamage)
+    else if (batch.isCompressed) this.#compressed(start + BATCH_HEADER, end, magic, batch.attributes, checksDamage)
+    else this.records(start + BATCH_HEADER, end, checksDamage)
+  }
+
+  records(start: number, end: number, isDamaged: () => boolean): this {
+    const cursor = this.#cursor
+    for (cursor.at = start; cursor.at < end;) {
+      const record = cursor.at
+      const recordEnd = cursor.skipToKey()
+      const keyLength = cursor.varint()
+      const keyStart = cursor.at
+      cursor.at += Math.max(0, keyLength)
+      const valueLength = cursor.varint()
+      const valueStart = cursor.at
+      cursor.at += Math.max(0, valueLength)
+      for (let parts = 2 * cursor.varint(); parts > 0 && cursor.at <= end; parts--) cursor.passes(undefined, end)
+      if (cursor.at !== recordEnd || recordEnd > end) {
+        this.#judgeRest(keyStart, keyLength, Math.min(valueStart, end), end, isDamaged)
+        // A truncated record keeps its key.
+        const keepsKey = recordEnd > end && Math.min(valueStart, end) - record <= MAX_RECORD_HEAD
+        return this.unread(record, end, keepsKey ? Math.min(valueStart, end) : record)
+      }
+      if (valueLength > 0) this.#judge(keyStart, keyLength, valueStart, valueStart + valueLength, isDamaged)
+    }
+    return this
+  }
+
+  /** A message of magic 0 or 1. */
+  #message({ start, magic, attributes, isCompressed }: BatchCursor, end: number, isDamaged: () => boolean): void {
+    const keyStart = start + MESSAGE_HEAD[magic]! + 4
+    const keyLength = int32At(this.bytes, keyStart - 4)
+    const valueStart = keyStart + Math.max(0, keyLength) + 4
+    const isWhole = valueStart + Math.max(0, int32At(this.bytes, valueStart - 4)) === end
+    if (isCompressed && valueStart <= end) this.#compressed(valueStart, end, magic, attributes, isDamaged)
+    else if (isWhole) this.#judge(keyStart, keyLength, valueStart, end, isDamaged)
+    else this.#judgeRest(keyStart, keyLength, Math.min(valueStart, end), end, isDamaged)
+    if (!isWhole) this.unread(Math.min(keyStart - 4, end), end)
+  }
+
+  #judge(
+    keyStart: number,
+    keyLength: number,
+    start: number,
+    end: number,
+    isDamaged: () => boolean,
+    isTruncated = false,
+  ): void {
+    const { bytes } = this
+    const { inSecretTopic = false } = this.options
+    const mayBeSecret = keyLength < 0 ? startsLikeSecretMetadata(bytes, start) : startsLikeConnectKey(bytes, keyStart)
+    if (!mayBeSecret && !inSecretTopic) return
+    const key = keyLength < 0 ? null : bytes.subarray(keyStart, keyStart + keyLength)
+    for (const range of findRecordSecrets(key, bytes.subarray(start, end), { inSecretTopic, isTruncated, isDamaged }))
+      this.#found.push({ ...range, start: start + range.start, end: start + range.end })
+  }
+
+  /** A record that is truncated or malformed: all after its key can be its value. */
+  #judgeRest(keyStart: number, keyLength: number, start: number, end: number, isDamaged: () => boolean): void {
+    if (keyStart + Math.max(0, keyLength) <= end) this.#judge(keyStart, keyLength, start, end, isDamaged, true)
+  }
+
+  #compressed(start: number, end: number, magic: number, attributes: number, isDamaged: () => boolean): void {
+    const codec = codecOf(attributes)
+    if (this.options.inSecretTopic === true || !codec) this.unread(start, end)
+    else if (start < end && this.options.opens?.(start) === true) {
+      // LZ4, Snappy and zstd store the first occurrence of a text as it is.
+      if (!this.#open(codec, start, end, magic, isDamaged)) this.unread(start, end)
+    }
+  }
+
+  /** Returns false if the stream is broken, and what could be read has no secret. */
+  #open(codec: Codec, start: number, end: number, magic: number, isDamaged: () => boolean): boolean {
+    const { decompressors } = this.options
+    scratch ??= new Uint8Array(SCRATCH_BYTES)
+    const content = decompressContent(codec, this.bytes.subarray(start, end), { magic, decompressors, scratch })
+    // Without its codec, nothing is known of it.
+    const secrecy = content ? judgeContent(content.bytes, magic, isDamaged) : 'unvetted'
+    if (secrecy) this.#found.push(toSecretRange(start, end, secrecy))
+    return secrecy !== undefined || content!.problem === undefined
+  }
+
+  /** Bytes without a known structure. */
+  unread(start: number, end: number, maskStart = start): this {
+    const { bytes, options } = this
+    if (start >= end) return this
+    this.#unread.push({ start: maskStart, end })
+    if (options.inSecretTopic === true) return this
+    for (const stray of findStraySecrets(bytes.subarray(start, end))) {
+      this.#found.push({ ...stray, start: start + stray.start, end })
+      if (!stray.isUnvetted) break
+    }
+    for (let at = start; options.opens && at < end;) {
+      const next = findValidBatch(bytes, at, end)
+      this.#openStreams(at, next)
+      const batch = new BatchCursor().open(bytes, next, end)
+      if (!batch.next()) break
+      at = next + batch.size
+      if (batch.isCompressed) this.#batch(batch, at)
+    }
+    return this
+  }
+
+  /** Compressed records whose batch has lost its header. */
+  #openStreams(start: number, end: number): void {
+    for (let at = start; at + 4 <= end; at++) {
+      const codec = codecStartingAt(this.bytes, at)
+      if (codec) this.#open(codec, at, end, 2, () => false)
+    }
+  }
+}
+
+function judgeContent(content: Uint8Array, magic: number, isDamaged: () => boolean): Secrecy | undefined {
+  const scan = new SecretScan(content, {})
+  return secrecyOf((magic < 2 ? scan.batches(0, content.length) : scan.records(0, content.length, isDamaged)).secrets)
+}
