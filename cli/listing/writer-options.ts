@@ -47,6 +47,7 @@ ${columns([
   ['client=shop-1', 'a whole name; also topic=, group=, broker=, api='],
   ['error, error:35', 'any error code, or this one by number or name'],
   ['is:failed, is:no-response', 'an error that is not routine, or the broker closed; a response was due'],
+  ['is:malformed', 'the fields or the size of a frame are broken'],
   ['unanswered, incomplete', 'the input has no response; a frame is truncated'],
   ['slow, waiting', 'latency over 100 ms; a long poll for records or members'],
   ['records, throttled', 'has records; has a throttle time'],

@@ -11,6 +11,7 @@ import {
   type PeerClose,
 } from '../../codec/index.ts'
 import { FrameBuffer } from './frame-buffer.ts'
+import { MalformedWarnings } from './malformed-warnings.ts'
 import type { ConnectionWatcher, TappedConnection, TapWatcher } from '../broker/connection-watcher.ts'
 
 export interface ConversationOptions {
@@ -24,6 +25,8 @@ export interface ConversationOptions {
 const MAX_FOREIGN_CLIENTS = 100
 /** Sampling is announced again after this long without it. */
 const SAMPLING_PAUSE_MICROS = 60e6
+/** After this silence in the middle of a frame, the tap tests whether its size is too large. */
+const SETTLE_MS = 1000
 
 export class TappedConversation implements TapWatcher {
   readonly list = new FrameList()
@@ -33,6 +36,7 @@ export class TappedConversation implements TapWatcher {
   readonly #foreignClients = new Set<string>()
   readonly #exchanges = new ExchangeChecker(this.list, () => this.#announceSampling())
   readonly #order = new OrderChecker(this.list)
+  readonly #malformed = new MalformedWarnings(this.list)
   /** Each broken rule is reported once for each API. */
   readonly #brokenRules = new Set<string>()
   /** For each open connection, what to do when the tap ends. */
@@ -54,7 +58,13 @@ export class TappedConversation implements TapWatcher {
     const origin = { time: 0, place: 0, mark: 0 }
     let isKafka = true
     let close: PeerClose | undefined
+    /** By peer. */
+    const timers: NodeJS.Timeout[] = []
+    const settle = (peer: 0 | 1): void => {
+      if (!this.buffer.isEnded) stream.settle(peer)
+    }
     const closed = (): void => {
+      for (const timer of timers) clearTimeout(timer)
       if (!this.#onEnd.delete(onEnd)) return
       stream.end(this.buffer.now(), close)
       this.buffer.addEvent({ closed: connection })
@@ -66,7 +76,9 @@ export class TappedConversation implements TapWatcher {
       bytes: (isResponse, data, time) => {
         if (!isKafka || this.buffer.isEnded) return
         origin.time = this.buffer.now(time)
-        stream.push(isResponse ? 1 : 0, plainBytes(data), 0, data.length, origin)
+        const peer = isResponse ? 1 : 0
+        stream.push(peer, plainBytes(data), 0, data.length, origin)
+        if (stream.isInFrame(peer)) (timers[peer] ??= setTimeout(settle, SETTLE_MS, peer).unref()).refresh()
         if (connection.protocol === undefined) return
         isKafka = false
         const other = `${client.slice(0, client.lastIndexOf(':'))} ${connection.protocol}`
@@ -121,6 +133,8 @@ export class TappedConversation implements TapWatcher {
   readonly #addFrame = (index: number, bytes: Uint8Array): void => {
     const { showSecrets, keep, note } = this.#options
     this.buffer.add(showSecrets ? bytes : maskFrame(this.list, index, bytes))
+    const warning = this.#malformed.check(index, bytes)
+    if (warning !== undefined) note(warning)
     this.#checkResponse(index, bytes)
     if (this.#isFull || this.buffer.first === 0) return
     this.#isFull = true

@@ -97,6 +97,9 @@ export function hasFailed(exchange: Exchange): boolean {
   return errors?.some(({ code }) => !isRoutineError(exchange.list.apiKey(exchange.response), code)) === true
 }
 
+export const hasMalformedFrame = (exchange: Pick<Exchange, 'facts'>): boolean =>
+  exchange.facts().some(({ isMalformed }) => isMalformed)
+
 /** Whether a response was due and did not come. */
 export const lacksResponse = (exchange: Exchange): boolean =>
   exchange.response < 0 &&

@@ -1,6 +1,9 @@
 /** Adds the frames of one connection to the list: tells raw SASL tokens from messages, and pairs each response with its request. */
+import { int32At, uint16At } from '../bytes/numbers.ts'
 import { API } from '../catalog/api-keys.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
 import { PendingRequests } from '../frame/pairing.ts'
+import { responseSpec } from '../frame/response-spec.ts'
 import type { FrameList } from './frame-list.ts'
 import { isRequest, REQUEST_HEAD, RESPONSE_HEAD, SIZE_LENGTH } from './frame-start.ts'
 import type { FrameHead } from './probation.ts'
@@ -39,6 +42,17 @@ export class FramePairer {
   /** The index of the request with this id that awaits a response. */
   findRequest(correlationId: number): number | undefined {
     return this.#pending.peek(correlationId)
+  }
+
+  /** How to read a message that is not listed yet; undefined for a response to no known request, and for a token. */
+  findSpec(bytes: Uint8Array, isResponse: boolean): Partial<FrameSpec> | undefined {
+    if (!isResponse) {
+      const isToken = this.#hasTokens && !isRequest(int32At(bytes, 0), int32At(bytes, SIZE_LENGTH))
+      return isToken ? undefined : { side: 'request', apiKey: uint16At(bytes, 4), version: uint16At(bytes, 6) }
+    }
+    const request = this.#pending.peek(int32At(bytes, SIZE_LENGTH))
+    if (request === undefined) return undefined
+    return responseSpec({ apiKey: this.#list.apiKey(request), version: this.#list.version(request) }, bytes)
   }
 
   /** Returns the frame's index in the list. */

@@ -139,3 +139,7 @@ export function clientIdInHeader(data: Uint8Array, at: number, end: number): str
   if (same < length || length !== lastClientId.length) lastClientId = utf8Decode(data.subarray(start, start + length))
   return lastClientId
 }
+
+/** An int32 in the other byte order. */
+export const swapBytes = (value: number): number =>
+  (value << 24) | ((value & 0xff00) << 8) | ((value >> 8) & 0xff00) | (value >>> 24)

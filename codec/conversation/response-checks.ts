@@ -7,6 +7,7 @@ import type { TopicPartition } from '../rules/response/subjects.ts'
 import { pushBounded, setBounded } from './bounded-collections.ts'
 import type { FrameList } from './frame-list.ts'
 import { lacksSize, specOf } from './listed-spec.ts'
+import { SampledRequests } from './sampled-requests.ts'
 
 export interface ListedMismatch extends Pick<ResponseMismatch, 'title' | 'rule' | 'path' | 'isHarmless'> {
   /** The indices of the frames. */
@@ -18,18 +19,8 @@ export interface ListedMismatch extends Pick<ResponseMismatch, 'title' | 'rule' 
   readonly locations: readonly TopicPartition[]
 }
 
-/**
- * Checking an exchange takes many times as long as the rest of its analysis, so heavy traffic is sampled. The budget is
- * a number of exchanges, and refills with time. Unchecked exchanges spend it too, so it stays empty until traffic slows down.
- */
-const MAX_BUDGET = 5000
-const REFILL_PER_SECOND = 50
-/** Without a budget, one in this many exchanges of each API is checked. Order and ids are always checked. */
-const SAMPLE_INTERVAL = 500
 /** An exchange with many partitions or batches counts as several. */
 const ROWS_PER_EXCHANGE = 500
-/** Requests that never get a response, as with acks=0, must not pile up. */
-const MAX_PENDING_BYTES = 16 << 20
 
 /** What a race in Kafka can explain is reported only if at least this share of the responses with records has it, and this many. */
 const MIN_RACE_SHARE = 0.25
@@ -37,35 +28,33 @@ const MIN_RACES = { unlikely: 1, likely: 3 }
 
 const hasBatch = ({ tape }: Layout): boolean => tape.shapes.some(({ region }) => region === 'batch')
 
-type ApiCounts = Record<'overBudget' | 'withRecords' | 'races', number>
+type ApiCounts = Record<'withRecords' | 'races', number>
 
-/** Compares each response with the request that has its correlation id. */
+/** Compares each response with the request that has its correlation id. Heavy traffic is sampled. */
 export class ExchangeChecker {
-  readonly #requests = new Map<number, Uint8Array>()
+  readonly #requests: SampledRequests
   /** By API key. */
   readonly #counts: ApiCounts[] = []
-  #pendingBytes = 0
-  #budget = MAX_BUDGET
-  #refilledAt = 0
 
   /** `onSkip` is called for each response that the sample leaves out. */
   constructor(
     private readonly list: FrameList,
     private readonly onSkip?: () => void,
-  ) {}
+  ) {
+    this.#requests = new SampledRequests(list)
+  }
 
   /** Consumes the next frame of the list. Undefined unless it is a response that was checked. */
   check(index: number, bytes: Uint8Array): readonly ListedMismatch[] | undefined {
     const { list } = this
     if (list.apiKey(index) < 0 || !list.isComplete(index)) return undefined
-    const counts = (this.#counts[list.apiKey(index)] ??= { overBudget: 0, withRecords: 0, races: 0 })
+    const counts = (this.#counts[list.apiKey(index)] ??= { withRecords: 0, races: 0 })
     if (!list.isResponse(index)) {
-      const isChosen = this.#spend(list.time(index)) || counts.overBudget++ % SAMPLE_INTERVAL === 0
-      if (isChosen) this.#store(index, bytes)
+      this.#requests.offer(index, bytes)
       return undefined
     }
     const request = list.partner(index)
-    const requestBytes = this.#remove(request)
+    const requestBytes = this.#requests.remove(request)
     if (request < list.first || !list.isComplete(request)) return undefined
     if (requestBytes)
       return this.#compare(index, this.#decode(index, bytes), this.#decode(request, requestBytes), counts)
@@ -73,34 +62,8 @@ export class ExchangeChecker {
     return undefined
   }
 
-  /** Spends one exchange, and returns whether the budget had it. Unchecked exchanges owe at most one second. */
-  #spend(time: number): boolean {
-    if (time > this.#refilledAt) {
-      this.#budget = Math.min(MAX_BUDGET, this.#budget + ((time - this.#refilledAt) / 1e6) * REFILL_PER_SECOND)
-      this.#refilledAt = time
-    }
-    if (this.#budget > -REFILL_PER_SECOND) this.#budget--
-    return this.#budget >= 0
-  }
-
-  #store(request: number, bytes: Uint8Array): void {
-    for (const oldest of this.#requests.keys()) {
-      if (this.#pendingBytes <= MAX_PENDING_BYTES && this.#requests.size < MAX_BUDGET) break
-      this.#remove(oldest)
-    }
-    this.#requests.set(request, new Uint8Array(bytes))
-    this.#pendingBytes += bytes.length
-  }
-
-  #remove(request: number): Uint8Array | undefined {
-    const bytes = this.#requests.get(request)
-    if (bytes) this.#requests.delete(request)
-    this.#pendingBytes -= bytes?.length ?? 0
-    return bytes
-  }
-
   #compare(response: number, layout: Layout, asked: Layout, counts: ApiCounts): ListedMismatch[] {
-    if (this.#budget > 0) this.#budget -= Math.floor((layout.rowCount + asked.rowCount) / ROWS_PER_EXCHANGE)
+    this.#requests.charge(Math.floor((layout.rowCount + asked.rowCount) / ROWS_PER_EXCHANGE))
     const found = checkResponse(layout, asked, { races: 'report' })
     if (hasBatch(layout) || hasBatch(asked)) counts.withRecords++
     if (found.some(({ race }) => race)) counts.races++

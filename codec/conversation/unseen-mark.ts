@@ -22,6 +22,8 @@ export interface UnseenMark {
   readonly tapEnds?: readonly number[]
   /** The tap was still running at this time. If it is killed, it cannot say when it ended. */
   readonly tapTime?: number
+  /** The packet is the last of a frame whose size is too large: the rest was never sent. */
+  readonly endsFrame?: boolean
 }
 
 export function joinMarks(first: UnseenMark | undefined, second: UnseenMark | undefined): UnseenMark | undefined {
@@ -32,7 +34,7 @@ export function joinMarks(first: UnseenMark | undefined, second: UnseenMark | un
 
 /** `origin` is added to all times. `numberOf` gives the number by which the file knows a connection. */
 export function markToJson(
-  { exchanges = 0, gaps = [], tapEnds = [], tapTime }: UnseenMark,
+  { exchanges = 0, gaps = [], tapEnds = [], tapTime, endsFrame }: UnseenMark,
   origin = 0,
   numberOf = (connection: number): number => connection,
 ): string {
@@ -50,6 +52,7 @@ export function markToJson(
     ...(gaps.length > 0 && { gaps: gaps.map(toJson) }),
     ...(tapEnds.length > 0 && { tapEnds: tapEnds.map(toSeconds) }),
     ...(tapTime !== undefined && { tapTime: toSeconds(tapTime) }),
+    ...(endsFrame && { endsFrame }),
   })
 }
 
@@ -60,7 +63,7 @@ const areNumbers = (value: unknown): value is number[] => Array.isArray(value) &
 
 /** Undefined if the mark is damaged, or of a later version. `origin` is subtracted from all times. */
 export function markFromJson(json: unknown, origin = 0): UnseenMark | undefined {
-  const { version, exchanges = 0, gaps = [], tapEnds = [], tapTime } = Object(json) as Json
+  const { version, exchanges = 0, gaps = [], tapEnds = [], tapTime, endsFrame } = Object(json) as Json
   if (version !== VERSION || !isNumber(exchanges) || !Array.isArray(gaps) || !areNumbers(tapEnds)) return undefined
   const toMicros = (seconds: number): number => Math.round(seconds * 1e6) - origin
   const omissions = gaps.flatMap((gap): Omission | [] => {
@@ -75,5 +78,6 @@ export function markFromJson(json: unknown, origin = 0): UnseenMark | undefined 
     gaps: omissions,
     tapEnds: tapEnds.map(toMicros),
     ...(isNumber(tapTime) && { tapTime: toMicros(tapTime) }),
+    ...(endsFrame === true && { endsFrame }),
   }
 }

@@ -37,7 +37,6 @@ interface SkimStep<Label> {
 interface StructSteps<Label> {
   readonly steps: readonly SkimStep<Label>[]
   readonly flexible: boolean
-  /** The tagged fields, except numbers that are not selected. */
   readonly tagged: ReadonlyMap<number, SkimStep<Label>>
 }
 
@@ -49,8 +48,8 @@ const NO_BYTES = new Uint8Array(0)
 
 /** Each method that reads returns the offset after its part, BROKEN or TRUNCATED. */
 export class Skimmer<Label> {
-  /** Whether the latest scan has passed a null that the schema forbids, or a length below -1. */
-  hasForbiddenNull = false
+  /** Whether the latest scan has passed a forbidden null, a length below -1, or a tagged field of the wrong size. */
+  hasBrokenField = false
   readonly #wanted: FieldSelector<Label>
   readonly #visit: FieldVisitor<Label>
   readonly #messages = new WeakMap<ResolvedMessage, StructSteps<Label>>()
@@ -70,7 +69,7 @@ export class Skimmer<Label> {
     this.#bytes = bytes
     this.#end = end
     this.#frameSize = frameSize
-    this.hasForbiddenNull = false
+    this.hasBrokenField = false
     const result = this.#struct(this.#messages.get(message) ?? this.#plan(message), start)
     this.#bytes = NO_BYTES
     return result
@@ -86,9 +85,7 @@ export class Skimmer<Label> {
           steps[steps.length - 1] = { ...last, size: last.size + step.size }
         else steps.push(step)
       }
-      const taggedSteps = tagged
-        .map((field) => [field.tag, stepOf(field, field.type, parent)] as const)
-        .filter(([, step]) => !isSkipped(step))
+      const taggedSteps = tagged.map((field) => [field.tag, stepOf(field, field.type, parent)] as const)
       return { steps, flexible, tagged: new Map(taggedSteps) }
     }
     const stepOf = (field: ResolvedField, type: ResolvedType, parent?: ResolvedField): SkimStep<Label> => {
@@ -134,7 +131,7 @@ export class Skimmer<Label> {
     const length = step.compact ? this.#value - 1 : this.#value
     if (this.#isInvalid(length, step.nullable)) return BROKEN
     if (length < 0) {
-      this.hasForbiddenNull ||= length < -1 || !step.nullable
+      this.hasBrokenField ||= length < -1 || !step.nullable
       return at
     }
     if (step.kind === 'records' && step.label !== undefined && at + length > this.#end)
@@ -178,7 +175,7 @@ export class Skimmer<Label> {
       // The size says where the next field begins, even if this one is broken.
       const end = this.#end
       this.#end = Math.min(end, at + size)
-      if (step) this.#step(step, at)
+      if (step && this.#step(step, at) !== at + size && at + size <= end) this.hasBrokenField = true
       this.#end = end
       at = this.#advance(undefined, at, size)
     }

@@ -152,6 +152,8 @@ export interface Origin {
   place: number
   /** The position of the first byte in its stream, such as its TCP sequence number, or within its `place`. */
   mark: number
+  /** @internal Whether the tap has marked these bytes as the last of a frame whose size is too large. */
+  endsFrame?: boolean
 }
 
 /** Receives both directions of a connection, each in order. A stage is a `ByteStream` that writes to another. */

@@ -1,6 +1,7 @@
 /** The frames of a list as chunks of an input, so that a capture is decoded like a text that names each frame's API. */
 import { visibleText } from '../bytes/visible-text.ts'
 import type { Connection, FrameList } from '../conversation/frame-list.ts'
+import { judgeListedSize } from '../conversation/listed-size.ts'
 import { specOf } from '../conversation/listed-spec.ts'
 import type { FrameSink } from '../conversation/kafka-stream.ts'
 import { type ListedMismatch, OrderChecker } from '../conversation/response-checks.ts'
@@ -43,7 +44,8 @@ export class ListedChunks {
     const isTraffic = kind === 'message' || kind === 'sasl-token'
     const isResponse = isTraffic && list.isResponse(index)
     const isKnown = kind === 'message' && (!isResponse || list.partner(index) >= 0 || list.apiKey(index) >= 0)
-    const isComplete = list.isComplete(index)
+    // With a hole at its end, a frame whose size is too large would lose its cause.
+    const isComplete = list.isComplete(index) || judgeListedSize(list, index, bytes, gaps) === 'wrong-size'
     const size = list.size(index)
     const { client, broker } = endpointsOf(connection)
     const hasEndpoints = isTraffic && connection.names[1] !== ''

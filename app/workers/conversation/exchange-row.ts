@@ -5,6 +5,7 @@ import {
   apiName,
   clientIdOf,
   capitalise,
+  describeMalformed,
   describeRecords,
   endpointsOf,
   formatDuration,
@@ -50,6 +51,7 @@ export function exchangeRow(exchange: Exchange, inspection: Inspection, label: s
   const frame = request >= 0 ? request : response
   const facts = exchange.facts()
   const errors = facts.flatMap((one) => one.errors)
+  const malformed = describeMalformed(facts[0], facts[1])
   const kind = list.kind(frame)
   const apiKey = list.apiKey(frame)
   const { client, broker } = endpointsOf(list.connections[list.connection(frame)]!)
@@ -72,6 +74,7 @@ export function exchangeRow(exchange: Exchange, inspection: Inspection, label: s
     about: aboutOf(facts, apiKey !== API.LeaveGroup, inspection.notes.topicName),
     summary: apiKey === API.LeaveGroup ? undefined : summaryOf(label, facts, inspection.notes.topicName),
     errors,
+    malformed: malformed === '' ? undefined : { label: malformed, isResponse: request < 0 || !facts[0]!.isMalformed },
     isUsual: errors.length > 0 && errors.every(({ code }) => isRoutineError(apiKey, code)),
     notes: notesOf(exchange).concat(
       queued === undefined ? [] : `Queued for ${formatDuration(queued)} behind a long poll on this connection`,

@@ -148,6 +148,8 @@ export interface ExchangeRow {
   /** The same with the label of its request, once that has been read. */
   readonly summary?: string | undefined
   readonly errors: readonly FrameError[]
+  /** Set if a frame is malformed: the words for that, and whether the first such frame is the response. */
+  readonly malformed?: { readonly label: string; readonly isResponse: boolean } | undefined
   /** Notes on the exchange, such as a retry or throttling, a sentence each. */
   readonly notes: readonly string[]
   /** The notes in a word or two each, for the row itself. */

@@ -84,7 +84,7 @@ export class FrameChanges {
     const start = this.#mentions.length
     this.#starts.push(start + this.#droppedMentions)
     const flags = isKnownMessage(frame) ? this.#judge(frame) : 0
-    const isSound = frame.facts.errors.length === 0 && !frame.details.isMalformed && frame.list.isComplete(frame.index)
+    const isSound = frame.facts.errors.length === 0 && !frame.facts.isMalformed && frame.list.isComplete(frame.index)
     this.#flags.push((isSound ? flags : flags & ~QUIET) | ((this.#mentions.length - start) << FLAG_BITS))
   }
 

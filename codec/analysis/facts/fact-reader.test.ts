@@ -110,6 +110,8 @@ describe('facts that are read without rows are those of the rows', () => {
       sink: (index, bytes, gaps) => {
         const facts = notes.take(index, bytes, gaps)
         if (gaps.length > 0 || !list.isComplete(index) || list.apiKey(index) < 0) return
+        // Its misaligned fields give no facts.
+        if (facts.isMalformed) return
         // A request within a fetch session is also about the topics of the requests before it.
         const layout = decodeAs(bytes, specOf(list, index, bytes))
         const isSession = list.apiKey(index) === 1 && !list.isResponse(index)

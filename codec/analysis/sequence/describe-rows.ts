@@ -264,11 +264,8 @@ function labelOf(
   const layout = isReadable ? decodeListed(analysis, frame, maskFrame(list, frame, bytes)) : undefined
   const row = layout?.row('body') ?? -1
   const facts = analysis.factsOf(frame)
-  const isMalformed = list.isComplete(frame) && layout?.tape.problems.some(({ severity }) => severity === 'error')
-  // The field values of a malformed frame cannot be trusted. The exception: an old broker rejects a newer ApiVersions
-  // request with a response of another version.
-  if (isMalformed && !(apiKey === API.ApiVersions && facts?.errors.length))
-    return { parts: [{ kind: 'error', text: 'malformed' }], errors: [] }
+  const isMalformed =
+    facts?.isMalformed ?? (list.isComplete(frame) && layout?.tape.problems.some(({ severity }) => severity === 'error'))
   const errors = join(
     (facts?.errors ?? []).map(({ code, name }): LabelPart[] => {
       const at = layout ? findField(layout, /errorcode$/i, (value) => value === code) : -1
@@ -281,9 +278,11 @@ function labelOf(
       ]
     }),
   )
+  // The field values of a malformed frame cannot be trusted.
+  if (isMalformed) return { parts: join([[{ kind: 'error', text: 'malformed' }], errors]), errors }
   const lacksRecords = list.withoutRecords.has(frame)
-  const truncated = list.isComplete(frame) || lacksRecords ? [] : [text('truncated')]
-  if (!layout || row < 0 || isMalformed) {
+  const truncated = list.isTruncated(frame) && !lacksRecords ? [text('truncated')] : []
+  if (!layout || row < 0) {
     const topics = facts?.topics.map((topic) => [text(visibleText(analysis.notes.topicName(topic)))]) ?? []
     return { parts: join([errors, ...topics.slice(0, 2), truncated]), errors }
   }

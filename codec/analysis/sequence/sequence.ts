@@ -201,7 +201,8 @@ export class Sequence {
   #isQuiet(frame: number, isPoll: boolean): boolean {
     const { analysis, scope, list } = this
     if (analysis.changes.has(frame, QUIET)) return true
-    const isSound = list.isComplete(frame) && analysis.factsOf(frame)?.errors.length === 0
+    const facts = analysis.factsOf(frame)
+    const isSound = list.isComplete(frame) && facts?.errors.length === 0 && !facts.isMalformed
     return isPoll && isSound && scope?.isChangedBy?.(frame) === false
   }
 

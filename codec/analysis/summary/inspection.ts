@@ -165,7 +165,7 @@ export class Inspection {
     if (waitOf({ list, request, response: index }) === 'waits') session.lastPoll = index
     for (const hook of this.#hooksFor(frame.apiKey).response) hook(frame)
     // The error codes of a malformed response cannot be trusted.
-    if (!this.notes.details.isMalformed)
+    if (!frame.facts.isMalformed)
       for (const error of frame.facts.errors) {
         this.profiles.addError(session, error.name)
         this.#rules.some((rule) => rule.error?.(frame, error))

@@ -5,7 +5,8 @@ import { formatReaction, type Reaction } from '../../rules/reaction.ts'
 import { formatMismatch } from '../../rules/response/check-response.ts'
 import { formatViolation } from '../../rules/violations.ts'
 import type { Assessment, CauseEntry, Entry } from '../assessment.ts'
-import { formatRootCause, statesDoubt } from './format-diagnosis.ts'
+import type { Explanation } from '../diagnosis.ts'
+import { explanationTitle, formatRootCause, statesDoubt } from './format-diagnosis.ts'
 import { formatRemark } from './format-remark.ts'
 
 /** Without what brokers do with a malformed request. */
@@ -29,6 +30,13 @@ export function formatLabelledCause(entry: CauseEntry, isGuess = false): string 
   const text = formatEntry(entry)
   const isOnlySymptom = !entry.explanation && entry.cause.problem !== undefined
   return isOnlySymptom || statesDoubt(text) ? text : `${isGuess ? 'Likely cause' : 'Cause'}: ${text}`
+}
+
+/** Only the name and the place of a cause, without any value. */
+export function formatCauseTitle(explanation: Explanation): string {
+  const { doubt, at } = explanation
+  const place = at.path === '' ? '' : `, at ${at.path}`
+  return `${doubt ? 'Possible cause' : 'Cause'}: ${explanationTitle(explanation)}${place}.`
 }
 
 /** One thing that is wrong with a frame, or unusual. docs/json-output.md documents the names. */

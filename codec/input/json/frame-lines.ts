@@ -6,6 +6,7 @@
 import { hexDecode } from '../../bytes/hex.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
+import { judgeUnfinished } from '../../frame/unfinished-frame.ts'
 import { decodeAs } from '../../frame/decode.ts'
 import type { Format } from '../../frame/frame-spec.ts'
 import type { Layout } from '../../layout/layout.ts'
@@ -140,17 +141,24 @@ function readListed(line: Line): InputChunk | undefined {
   const format = FORMATS.get(isToken ? 'SaslRawToken' : apiName)
   const isTraffic = dir === 'request' || dir === 'response'
   if (!isTraffic && format === undefined) return undefined
+  const holes = readHoles(line, bytes.length)
+  const lacksOnlyEnd = holes.length === 1 && holes[0]!.length === undefined
+  const hasWrongSize =
+    lacksOnlyEnd &&
+    isTraffic &&
+    judgeUnfinished(bytes, { side: dir, apiKey: apiKey ?? -1, version: version ?? -1 }) === 'wrong-size'
+  const isTruncated = line.complete === false && !hasWrongSize
   return {
     bytes,
     ...(isTraffic && { direction: dir === 'request' ? 'client' : 'server' }),
-    holes: readHoles(line, bytes.length),
+    holes: isTruncated ? holes : [],
     frame: {
       side: isTraffic ? dir : 'request',
       apiKey: apiKey ?? -1,
       version: version ?? -1,
       ...(format && { format }),
       ...(line.confidence === 'could be' && { isApiGuessed: true }),
-      ...(line.complete === false && isCount(line.size) && line.size >= bytes.length && { size: line.size }),
+      ...(isTruncated && isCount(line.size) && line.size >= bytes.length && { size: line.size }),
     },
     ...readContext(line),
   }

@@ -10,6 +10,7 @@ import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import type { CaveatCounts } from '../../conversation/coverage.ts'
 import { findFrameSecrets, learnSecrets, OPENS_ALL } from '../../conversation/frame-secrets.ts'
 import type { FrameSink, Gap } from '../../conversation/kafka-stream.ts'
+import { judgeListedSize } from '../../conversation/listed-size.ts'
 import { ConversationNotes } from '../../analysis/notes.ts'
 import { maskBytes } from '../../layout/secrets.ts'
 import { PcapngWriter } from '../../sources/capture/write-pcapng.ts'
@@ -305,11 +306,18 @@ export class ConversationWriter {
       return
     }
     const masked = maskBytes(bytes, secrets)
+    const hasWrongSize = judgeListedSize(list, index, bytes, gaps) === 'wrong-size'
     const connection = list.connections[list.connection(index)]!
     const time = list.start + list.time(index)
     this.#parts.push(
-      this.#packets?.markedFrame(mark, connection, list.isResponse(index), time, masked, gaps) ??
-        new Uint8Array(masked),
+      this.#packets?.markedFrame(
+        hasWrongSize ? { ...mark, endsFrame: true } : mark,
+        connection,
+        list.isResponse(index),
+        time,
+        masked,
+        gaps,
+      ) ?? new Uint8Array(masked),
     )
   }
 }

@@ -107,10 +107,22 @@ function describe(first: FrameFacts, second: FrameFacts, index: TopicIndex): Des
   const description = {
     lateNames,
     subject: parts.map((part) => (part === '' ? '' : `  ${visibleText(part)}`)).join(''),
-    errors: formatNames([...new Set([...first.errors, ...second.errors].map(({ name }) => name))]),
+    errors: [
+      describeMalformed(first, second),
+      formatNames([...new Set([...first.errors, ...second.errors].map(({ name }) => name))]),
+    ]
+      .filter(Boolean)
+      .join(', '),
   }
   cached.set(second, description)
   return description
+}
+
+/** `malformed`, `malformed request`; empty for sound frames. A frame without a partner needs no side. */
+export function describeMalformed(first: FrameFacts = NO_FACTS, second: FrameFacts = NO_FACTS): string {
+  if (second.isMalformed) return first.isMalformed ? 'both malformed' : 'malformed response'
+  if (!first.isMalformed) return ''
+  return second === NO_FACTS ? 'malformed' : 'malformed request'
 }
 
 /** `5 records (+3 truncated)`; empty without records. */
@@ -134,7 +146,7 @@ function nameOf({ list, request, response }: Exchange): string {
 function sizeText({ list }: Exchange, frame: number): string {
   if (frame < 0 || isTlsAlert(list, frame)) return '–'
   const text = formatSize(list.size(frame))
-  return list.isComplete(frame) ? text : `${text}, truncated`
+  return list.isTruncated(frame) ? `${text}, truncated` : text
 }
 
 function latencyText(exchange: Exchange): string {

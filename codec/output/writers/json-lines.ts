@@ -1,21 +1,17 @@
 /** The frames of a list as the JSON Lines that docs/json-output.md documents. Programs depend on the names. */
 import type { Range } from '../../bytes/range.ts'
-import { quotedText, visibleJson } from '../../bytes/visible-text.ts'
+import { visibleJson } from '../../bytes/visible-text.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { MAX_PENDING } from '../../analysis/exchanges.ts'
 import type { FrameFacts } from '../../analysis/facts/frame-facts.ts'
 import { topicIndexOf } from '../../analysis/facts/topic-index.ts'
 import type { Connection, FrameKind, FrameList } from '../../conversation/frame-list.ts'
 import { maskLogin } from '../../conversation/frame-secrets.ts'
-import { clientIdOf, specOf } from '../../conversation/listed-spec.ts'
+import { clientIdOf } from '../../conversation/listed-spec.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
-import { assess } from '../../diagnose/assessment.ts'
-import { remarksOn } from '../../diagnose/remarks.ts'
-import { reportProblems } from '../../diagnose/wording/format-entry.ts'
-import { decodeAs } from '../../frame/decode.ts'
 import { maskHex } from '../../layout/secrets.ts'
 import { otherPeer } from '../../net/byte-stream.ts'
-import { formatQuantity } from '../../bytes/quantities.ts'
+import { LineProblems } from './line-problems.ts'
 import type { FrameLine } from './line-types.ts'
 import { joinMarks, markToJson, type UnseenMark } from '../../conversation/unseen-mark.ts'
 
@@ -86,12 +82,14 @@ export class JsonLines {
   readonly #queue: (Line | ConnectionEnd)[] = []
   #queued = 0
   readonly #holdsNewest: boolean
+  readonly #problems: LineProblems
   /** The newest line, while it waits for the mark of what is left out after it. */
   #newest: Line | undefined
 
   constructor(list: FrameList, holdsNewest: boolean) {
     this.#list = list
     this.#holdsNewest = holdsNewest
+    this.#problems = new LineProblems(list)
   }
 
   /** Call it with frames in order. Skipped frames count too, so a frame has the same `n` in every selection. */
@@ -112,7 +110,7 @@ export class JsonLines {
     gaps: readonly Gap[],
     secrets: readonly Range[],
     { n, request, clientId }: FramePosition,
-    { topics, records, hasMoreRecords, truncatedRecords, errors, isOneWay }: FrameFacts,
+    { topics, records, hasMoreRecords, truncatedRecords, errors, isOneWay, isMalformed }: FrameFacts,
     mark: UnseenMark | undefined,
   ): void {
     const list = this.#list
@@ -139,8 +137,7 @@ export class JsonLines {
       hex: maskHex(bytes, secrets),
       size: list.size(index),
       complete,
-      // What does not decode behind missing bytes is no mistake.
-      problems: complete ? listProblems(list, index, bytes, clientId) : listGaps(gaps, list.size(index) - bytes.length),
+      problems: this.#problems.describe(index, bytes, gaps, clientId, isMalformed),
       ...(isTraffic && names[1] !== '' && { client: names[client], broker: names[otherPeer(client)] }),
       clientId: clientId === '' ? null : clientId,
       topics: topicIndexOf(list).resolve(topics),
@@ -220,30 +217,4 @@ export class JsonLines {
     while (this.#numbers.size > MAX_PENDING) this.#numbers.delete(this.#oldest++)
     return { n, request }
   }
-}
-
-function listProblems(list: FrameList, index: number, bytes: Uint8Array, clientId: string): string[] {
-  const spec = { ...specOf(list, index, bytes), ...(list.withoutRecords.has(index) && { hasStandIns: true as const }) }
-  const layout = decodeAs(bytes, spec)
-  const assessment = assess({ layout, spec, diagnosis: { remarks: remarksOn(layout) } })
-  const sentences = reportProblems(assessment).map(({ message }) => message)
-  const row = layout.row('header.clientId')
-  if (clientId !== '' && row >= 0 && layout.value(row) === null)
-    sentences.push(
-      `The client id is omitted, as clients may do after their first request (KIP-1313): ${quotedText(clientId)}.`,
-    )
-  return sentences
-}
-
-/** A gap has the length 0 if the input does not say how long it is, as for a field that a log leaves out. */
-const formatGapLength = (length: number): string =>
-  length > 0 ? formatQuantity(length, 'byte') : 'an unknown number of bytes'
-
-/** Keep this wording: input/json/frame-lines.ts parses it to find the gaps of saved frames. */
-function listGaps(gaps: readonly Gap[], missing: number): string[] {
-  if (gaps.length > 0)
-    return gaps.map(
-      ({ at, length }) => `The input lacks ${formatGapLength(length)} of the frame at offset ${String(at)}.`,
-    )
-  return [`The input lacks the ${missing > 0 ? `last ${formatQuantity(missing, 'byte')}` : 'end'} of the frame.`]
 }

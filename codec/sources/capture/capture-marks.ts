@@ -1,7 +1,7 @@
 /** Reads the comments by which our own captures say what they lack. They know a connection by its client's port. */
 import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import { addMark, addTapEnd } from '../../conversation/unseen.ts'
-import { markFromJson } from '../../conversation/unseen-mark.ts'
+import { markFromJson, type UnseenMark } from '../../conversation/unseen-mark.ts'
 import { endpointsOf, portOf } from '../../net/byte-stream.ts'
 
 /** The JSON of a mark follows it. */
@@ -28,11 +28,13 @@ export class CaptureMarks {
     this.#next = list.connections.length
   }
 
-  addComment(text: string): void {
-    if (!text.startsWith(MARK_PREFIX)) return
+  /** Returns the mark, if the comment is one. */
+  addComment(text: string): UnseenMark | undefined {
+    if (!text.startsWith(MARK_PREFIX)) return undefined
     const mark = markFromJson(parseJson(text.slice(MARK_PREFIX.length)), this.#list.start)
     addMark(this.#list, mark, (port) => this.#connectionsAt(port))
     this.#tapTime = mark?.tapTime
+    return mark
   }
 
   /** `time` is that of the file's last packet. */

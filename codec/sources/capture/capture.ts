@@ -27,7 +27,7 @@ export class CaptureReader implements PacketSink {
   readonly #options: ReadOptions
   #tcp: SegmentSink
   readonly #parser = new PacketParser()
-  readonly #origin = { time: 0, place: 0, mark: 0 }
+  readonly #origin = { time: 0, place: 0, mark: 0, endsFrame: false }
   readonly #unknownLinks = new Set<number>()
   /** The names of hosts by their addresses, as far as the capture has them. */
   readonly #hosts = new Map<string, string>()
@@ -62,7 +62,8 @@ export class CaptureReader implements PacketSink {
 
   addComment(text: string): void {
     // When frames are read again, the list has the marks already.
-    if (!this.#options.segments) this.#marks.addComment(text)
+    const mark = this.#options.segments ? undefined : this.#marks.addComment(text)
+    if (mark?.endsFrame) this.#origin.endsFrame = true
   }
 
   addPacket(
@@ -83,6 +84,7 @@ export class CaptureReader implements PacketSink {
       this.#origin.place = parser.inputOffset
       this.#tcp.take(parser.bytes, parser.segment, this.#origin)
     } else if (result !== 'pending' && !this.#options.segments) this.#list.skip(result, parser.count)
+    this.#origin.endsFrame = false
     if (result === 'unknown-link') this.#unknownLinks.add(link)
   }
 

@@ -4,8 +4,8 @@ import type { Connection, FrameKind, FrameList } from '../../conversation/frame-
 import { maskLogin } from '../../conversation/frame-secrets.ts'
 import { clientIdOf, kindOfFormat } from '../../conversation/listed-spec.ts'
 import type { FoundFrame } from '../../diagnose/find/found-frame.ts'
-import { decodePlain } from '../../frame/decode.ts'
 import { hasHeader } from '../../frame/frame-spec.ts'
+import { judgeUnfinished } from '../../frame/unfinished-frame.ts'
 import { isGuessedRecord } from '../../input/format-input.ts'
 import type { ConnectionEnd, InputConnection } from '../../input/parsed-input.ts'
 import { toLoneValue } from '../../input/secret-values.ts'
@@ -20,10 +20,8 @@ const MAX_PRESERVED_ID = 1 << 18
 
 const ALWAYS_LISTED: readonly FrameKind[] = ['message', 'sasl-token', 'record-batch', 'printed-record']
 
-const hasAllFields = ({ bytes, spec, sure }: Omit<FoundFrame, 'layout'>): boolean =>
-  (sure || spec.side === 'request') &&
-  spec.apiKey !== undefined &&
-  decodePlain(bytes, spec).problems.every(({ code, severity }) => code === 'size-mismatch' || severity === 'info')
+const hasWrongSize = ({ bytes, spec, sure }: Omit<FoundFrame, 'layout'>): boolean =>
+  (sure || spec.side === 'request') && judgeUnfinished(bytes, spec) === 'wrong-size'
 
 export class FrameLister {
   readonly #list: FrameList
@@ -103,7 +101,7 @@ export class FrameLister {
     // A dump that just ends has no hole.
     const isShort = spec.format === 'size+header+body' && int32At(bytes, 0) + 4 > bytes.length
     if (isListed && isShort && frame.holes.length === 0)
-      list.addCaveat(hasAllFields(frame) ? 'wrong-size' : 'truncated-frame')
+      list.addCaveat(hasWrongSize(frame) ? 'wrong-size' : 'truncated-frame')
     // Asking a printed record for its secrets would decode it.
     if (!printed && frame.hasSecrets) list.specsWithSecrets.set(index, spec)
     if (frame.isResponseOmitted) list.loggedAlone.add(index)

@@ -122,7 +122,8 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
     )
   const { frame, client, broker, version, errors, notes, marks, sizes, outcome, isUsual } = row
   const about = row.summary ?? row.about
-  const error = FAILURES.includes(outcome) ? OUTCOME_LABELS[outcome] : errors.map(({ name }) => name).join(', ')
+  const failures = FAILURES.includes(outcome) ? [OUTCOME_LABELS[outcome]] : errors.map(({ name }) => name)
+  const error = [...(row.malformed ? [row.malformed.label] : []), ...failures].join(', ')
   return (
     <div
       {...common}
@@ -159,7 +160,7 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
       <Latency {...row} />
       <span className="exchange-error">
         {error !== '' && (
-          <em className={isUsual ? 'is-usual' : undefined} translate="no">
+          <em className={isUsual && !row.malformed ? 'is-usual' : undefined} translate="no">
             {error}
             {isUsual && ' (routine)'}
           </em>

@@ -54,7 +54,7 @@ function findStart(
   shown: readonly ShownBytes[],
 ) {
   const onlyAcknowledges = row.errors.length === 0 && traitsOf(request?.spec.apiKey ?? -1).isAcknowledged === true
-  const isResponse = field?.isResponse ?? !onlyAcknowledges
+  const isResponse = field?.isResponse ?? row.malformed?.isResponse ?? !onlyAcknowledges
   const frame = isResponse ? (response ?? request) : (request ?? response)
   if (!frame) return undefined
   const { document } = shown.at(frame === request ? 0 : -1)!
@@ -67,7 +67,7 @@ function findStart(
   return {
     side,
     isRequested: hasField,
-    isDefault: !field && row.errors.length === 0,
+    isDefault: !field && row.errors.length === 0 && !row.malformed,
     document,
     path,
     record: field?.record,

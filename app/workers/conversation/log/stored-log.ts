@@ -172,7 +172,7 @@ export class StoredLog {
     if (key === 'log') return { needs: 'facts', matches: ({ request }) => this.nameOf(request) === value }
     if (!isFilterKey(key) && value !== '')
       return `There is no filter "${key}:"; there are offset:, key:, value:, header:, is:, log:, topic:, partition:.`
-    if (key !== 'is' || value === 'failed' || value === 'no-response') return undefined
+    if (key !== 'is' || value === 'failed' || value === 'no-response' || value === 'malformed') return undefined
     if (!Object.values<string>(BATCH_STATES).includes(value))
       return `There is no filter "is:${value}"; there are is:marker, is:aborted and is:open.`
     return { needs: 'facts', matches: ({ request }) => this.#stateOf(request) === value }

@@ -252,7 +252,7 @@ interface Skew {
 export const hotPartition: FindingRule = ({ model }) => {
   const samples = new WeakMap<Partition, KeySample>()
   return {
-    batch({ index, details }, { set, records }) {
+    batch({ index, facts }, { set, records }) {
       const partition = model.partitions.of(set)
       const sample = samples.get(partition) ?? { batches: 0, keyed: 0, candidate: 0, votes: 0, examples: [] }
       if (sample.batches === MAX_SAMPLED_BATCHES || sample.keyed >= MAX_SAMPLED_KEYS) return
@@ -260,7 +260,7 @@ export const hotPartition: FindingRule = ({ model }) => {
       forEachKey(records, (start, end, record) => {
         const hash = hashOf(records, start, end)
         if (sample.votes === 0 && hash !== sample.candidate) [sample.candidate, sample.examples] = [hash, []]
-        if (record === 0 && hash === sample.candidate && set instanceof PartitionRow && !details.isMalformed)
+        if (record === 0 && hash === sample.candidate && set instanceof PartitionRow && !facts.isMalformed)
           sample.examples = [...sample.examples.slice(0, 1), { frame: index, field: 'Records', place: set.place }]
         sample.votes += hash === sample.candidate ? 1 : -1
         sample.keyed++

@@ -1,16 +1,30 @@
 /** Frames that do not fit their schema. How severe one is depends on what its receiver does next. */
 import { API } from '../../../catalog/api-keys.ts'
-import { decodeListedFrame } from '../../../conversation/message-body.ts'
-import { formatProblem } from '../../../layout/format-problem.ts'
+import {
+  findSwallowedExchange,
+  type Malformation,
+  MalformedFrames,
+  SWALLOWED_SIZE,
+} from '../../../conversation/malformed-frames.ts'
+import { entriesOf } from '../../../diagnose/assessment.ts'
 import { isBroken } from '../../../layout/problem.ts'
 import { traitsOf } from '../../api-traits.ts'
 import type { ClusterModel } from '../../model/model.ts'
 import type { Client, Session } from '../../model/parties.ts'
 import { findFatalSubscriptions } from './assignments.ts'
 import { closeOf, inFrame, openingOf, step } from '../evidence.ts'
-import type { FindingDraft, FindingSeverity } from '../finding.ts'
+import { hasCode } from '../codes.ts'
+import type { FindingDraft, FindingSeverity, ScopedFinding } from '../finding.ts'
 import { titleOf } from './requests.ts'
-import { allClients, applicationOf, failureDraft, type FindingRule, type SeenFrame } from '../rule.ts'
+import {
+  allClients,
+  applicationOf,
+  failureDraft,
+  type FindingRule,
+  isReconnectSymptom,
+  overlaps,
+  type SeenFrame,
+} from '../rule.ts'
 import { keptAllOn, type Sight } from '../../model/sight.ts'
 
 /** A client's malformed responses of one API: the latest, and whether the client has got past any. */
@@ -58,41 +72,64 @@ function judgeResponses(
 }
 
 function advise(severity: FindingSeverity, reception: Reception | undefined): string {
-  if (severity !== 'info')
-    return `Correct or upgrade the ${reception ? 'broker or proxy' : 'client'}; decoding the frame shows the likely fix.`
+  if (severity !== 'info') return `Correct or upgrade the ${reception ? 'broker or proxy' : 'client'}.`
   if (!reception) return 'The broker responded anyway.'
   return reception.hasProgress ? 'The client carried on.' : ''
 }
 
+/** A receiver that waits for the rest of a frame gives up and connects again, or misreads the next response. */
+const isEffectOfStall = (other: ScopedFinding, self: ScopedFinding): boolean =>
+  isReconnectSymptom(other, self) ||
+  (other.client === self.client && hasCode(other, 'no-response', 'response-mismatch') && overlaps(other, self))
+
+/** A field that could not be read has no row. Its bytes do. */
+function locate({ layout, lead }: Malformation): string | undefined {
+  if (!lead) return undefined
+  return layout.row(lead.path) >= 0
+    ? lead.path
+    : layout.path(Math.max(0, layout.at(Math.min(lead.start, layout.end(0) - 1))))
+}
+
 /** `reception` is undefined for a request. */
-function draftMalformed(model: ClusterModel, frame: SeenFrame, title: string, reception?: Reception): FindingDraft {
-  const layout = decodeListedFrame(frame)
-  const problem = layout.problems.find(({ severity }) => isBroken(severity))
-  const detail = problem ? ` ${formatProblem(problem).replace(/\. .*/, '.')}` : ''
-  const what = `${frame.session.client} ${reception ? 'received' : 'sent'} a malformed ${title}.${detail}`
-  // A field that could not be read has no row. Its bytes do.
-  const row = problem ? layout.at(Math.min(problem.start, layout.end(0) - 1)) : -1
-  const isRead = problem !== undefined && layout.row(problem.path) >= 0
-  const proof = inFrame(frame.index, isRead ? problem.path : row >= 0 && layout.path(row))
+function draftMalformed(
+  model: ClusterModel,
+  { index, session }: SeenFrame,
+  title: string,
+  mistake: string,
+  found: Malformation,
+  reception?: Reception,
+): FindingDraft {
+  const { list } = model
+  const { text } = found
+  const problem = entriesOf(found.assessment, 'problem').find(({ severity }) => isBroken(severity))
+  const lacksBytes =
+    problem?.code === 'size-mismatch' && Number(problem.problem.actual) > Number(problem.problem.expected)
+  const next = findSwallowedExchange(list, index, found.layout)
+  const field = locate(found)
   function severityOf(frames: readonly number[], sight: Sight): FindingSeverity {
     if (reception) return judgeResponses(model, sight, frames, reception, problem?.code === 'trailing-bytes')
-    return frames.every((request) => model.list.partner(request) >= 0) ? 'info' : 'error'
+    return frames.every((request) => list.partner(request) >= 0) ? 'info' : 'error'
   }
   return {
-    path: problem?.path,
+    path: found.lead?.path,
     judge(frames, sight) {
-      const severity = severityOf(frames, sight)
+      const swallowsNext = next >= list.first && list.partner(next) < 0
+      const stalls = swallowsNext || (lacksBytes && (reception !== undefined || list.partner(index) < 0))
+      const severity = stalls ? 'error' : severityOf(frames, sight)
+      const deed = `${session.client} ${reception ? 'received' : 'sent'} a malformed ${title}.`
+      const what = `${deed} ${swallowsNext ? SWALLOWED_SIZE : text}`
       return {
         severity,
         outcome: severity === 'info' ? 'recovered' : 'failed',
         alike: {
-          ...allClients('had malformed frames of one API and version', applicationOf(frame.session.party)),
-          kind: `${title} ${severity}`,
+          ...allClients('had malformed frames of one API and version', applicationOf(session.party)),
+          kind: `${mistake} ${severity}`,
         },
         isAside: severity === 'info',
-        what: severity === 'warning' ? `${what} It shows no progress afterwards.` : what,
+        what: severity === 'warning' ? `${what} The client shows no progress afterwards.` : what,
         advice: advise(severity, reception),
-        evidence: [step('A frame is malformed', what, proof)],
+        evidence: [step('A frame is malformed', what, inFrame(index, swallowsNext ? 'size' : field))],
+        ...(stalls && { explains: isEffectOfStall }),
       }
     },
   }
@@ -103,28 +140,37 @@ export const malformedFrame: FindingRule = ({ list, model, listenerOf, report })
   const lastMalformed = new WeakMap<Session, number>()
   /** By client and API key. */
   const receptions = new WeakMap<Client, Map<number, Reception>>()
+  const malformed = new MalformedFrames(list)
+  const reportMalformed = (frame: SeenFrame, reception?: Reception): void => {
+    const { index, bytes } = frame
+    const title = `${titleOf(list, index)} ${reception ? 'response' : 'request'}`
+    const { id, found } = malformed.identify(index, bytes)
+    report(frame, id, () =>
+      draftMalformed(model, frame, title, id, found ?? malformed.describe(index, bytes), reception),
+    )
+  }
   return {
     review: (sight) => findFatalSubscriptions(model, sight),
     request(frame) {
+      malformed.take(frame.index, frame.bytes)
       receptions.get(frame.session.party)?.forEach((reception) => {
         reception.hasProgress ||= isProgress(model, reception.latest, frame)
       })
-      if (!frame.details.isMalformed) return
+      if (!frame.facts.isMalformed) return
       // In mid-stream, the direction is a guess until a request has named its client. This can be a response.
       if (frame.session.connection.isOlderThanCapture && !frame.session.connection.clientId) return
       lastMalformed.set(frame.session, frame.index)
-      const title = `${titleOf(list, frame.index)} request`
-      report(frame, title, () => draftMalformed(model, frame, title))
+      reportMalformed(frame)
     },
     response(frame) {
-      if (!frame.details.isMalformed) return
+      malformed.take(frame.index, frame.bytes)
+      if (!frame.facts.isMalformed) return
       const { apiKey, session, asked } = frame
       const latest = { apiKey, session, asked }
       const own = receptions.get(session.party) ?? new Map<number, Reception>()
       const reception = Object.assign(own.get(apiKey) ?? { hasProgress: false }, { latest })
       receptions.set(session.party, own.set(apiKey, reception))
-      const title = `${titleOf(list, frame.index)} response`
-      report(frame, title, () => draftMalformed(model, frame, title, reception))
+      reportMalformed(frame, reception)
     },
     close(session) {
       if (session.connection.protocol !== 'other' || session.listener.lastResponse === -Infinity)

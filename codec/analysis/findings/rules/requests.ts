@@ -8,6 +8,7 @@ import { traitsOf } from '../../api-traits.ts'
 import type { Listener, Session } from '../../model/parties.ts'
 import { usualError } from '../../usual-errors.ts'
 import { locateError } from './error-text.ts'
+import { Offers } from './offers.ts'
 import type { ScopedFinding } from '../finding.ts'
 import { allClients, failureDraft, type FindingRule, isStormAfter, isWithinMargin } from '../rule.ts'
 import { hasSetting, settingOf } from './settings.ts'
@@ -27,7 +28,10 @@ const isRepeatOf = (other: ScopedFinding, self: ScopedFinding): boolean =>
   other.scope.sharesApi(self.scope) &&
   (other.error === ERROR.UNSUPPORTED_VERSION || isStormAfter(other, self.start))
 
-export const unsupportedVersion: FindingRule = ({ list, model: { parties }, report }) => {
+export const unsupportedVersion: FindingRule = (context) => {
+  const { list, model, report } = context
+  const { parties } = model
+  const offers = new Offers(context)
   /** By listener and API key: the versions that it has responded to. */
   const served = new WeakMap<Listener, Set<number>[]>()
   const found = (session: Session, index: number, evidence: string, path = 'header.apiVersion'): true =>
@@ -71,7 +75,11 @@ export const unsupportedVersion: FindingRule = ({ list, model: { parties }, repo
     return offered || inRange(current, version) ? undefined : 'which the broker likely does not support'
   }
   return {
-    response({ session: { listener }, apiKey, index }) {
+    review: (sight) => offers.review(sight),
+    response(frame) {
+      const { session, apiKey, index } = frame
+      const { listener } = session
+      if (apiKey === API.ApiVersions) offers.take(frame)
       let byApi = served.get(listener)
       if (!byApi) served.set(listener, (byApi = []))
       const versions = (byApi[apiKey] ??= new Set())
@@ -102,7 +110,7 @@ const QUOTAS: Readonly<Record<string, string>> = {
 
 export const throttled: FindingRule = ({ list, factsOf, report }) => ({
   response(frame) {
-    if (frame.facts.throttle === 0 || frame.details.isMalformed) return
+    if (frame.facts.throttle === 0 || frame.facts.isMalformed) return
     const { apiKey, session } = frame
     const quota = QUOTAS[apiName(apiKey)] ?? ''
     report(frame, quota, () => ({

@@ -1,0 +1,161 @@
+// @module-tag slow
+/** A frame is judged alike in a paste and in a capture. */
+import { describe, expect, it } from 'vitest'
+import { hexDecode, hexEncode, int32At } from '../../codec/index.ts'
+import { kafkaFrames } from '../../codec/testdata/capture-files.ts'
+import {
+  generateTrials,
+  layoutOf,
+  seededPick,
+  type SoundFrame,
+  type Trial,
+} from '../../codec/testdata/diagnosis-trials.ts'
+import { generateLoopTrials } from '../../codec/testdata/loop-trials.ts'
+import { runs } from '../../codec/testdata/runs.ts'
+import { generateSlips, SLIPS } from '../../codec/testdata/slip-trials.ts'
+import { pcapFile } from '../../codec/testdata/traffic/files.ts'
+import { exchanges, scripted, type Step, toPackets } from '../../codec/testdata/traffic/scripted.ts'
+import { runWith } from '../testing/fake-io.ts'
+
+const SEED = Number(process.env.TEST_SEED ?? 1 + Math.floor(Math.random() * 1e6))
+
+interface Recorded extends SoundFrame {
+  /** For a response. */
+  readonly request?: Uint8Array
+}
+
+/** Each recorded request, and each response with its request. */
+const RECORDED = kafkaFrames()
+  .flatMap(({ capture, stream, n, side, apiKey, version, hex }, _, all): Recorded | [] => {
+    const frame = { bytes: hexDecode(hex)!, known: { side, apiKey, version } }
+    if (side === 'request') return frame
+    const request = all.findLast(
+      (one) =>
+        one.capture === capture &&
+        one.stream === stream &&
+        one.n < n &&
+        one.side === 'request' &&
+        one.hex.slice(16, 24) === hex.slice(8, 16),
+    )
+    return request ? { ...frame, request: hexDecode(request.hex)! } : []
+  })
+  .filter((frame) => frame.bytes.length <= 2048 && layoutOf(frame).problems.length === 0)
+
+const stepsOf = ({ request }: Recorded, bytes: Uint8Array): Step[] =>
+  request
+    ? [
+        ['client', request],
+        ['broker', bytes],
+      ]
+    : [['client', bytes]]
+
+const MAX_SEGMENT_BYTES = 60_000
+
+const toSegments = ([sender, bytes]: Step): Step[] =>
+  Array.from({ length: Math.ceil(bytes.length / MAX_SEGMENT_BYTES) }, (_, i) => [
+    sender,
+    bytes.slice(i * MAX_SEGMENT_BYTES, (i + 1) * MAX_SEGMENT_BYTES) as Uint8Array,
+  ])
+
+/** A first exchange shows that the connection is Kafka's. */
+const captureOf = (steps: readonly Step[]): Uint8Array =>
+  pcapFile(toPackets(scripted([...exchanges(-7), ...steps.flatMap(toSegments)])))
+
+async function judgeCapture(capture: Uint8Array) {
+  const { out: rows } = await runWith(['frames'], capture)
+  const { findings } = JSON.parse((await runWith(['summary', '-f', 'json'], capture)).out) as {
+    findings: { code: string; message: string }[]
+  }
+  return {
+    isMalformed: rows.includes('malformed'),
+    rows,
+    finding: findings.find(({ code }) => code === 'malformed-frame')?.message,
+  }
+}
+
+async function judgePaste(frame: Recorded, bytes: Uint8Array) {
+  const { side, apiKey, version } = frame.known
+  const lines = [
+    ...(frame.request ? [{ dir: 'request', apiKey, version, hex: hexEncode(frame.request) }] : []),
+    { dir: side, apiKey, version, hex: hexEncode(bytes) },
+  ]
+  const { out } = await runWith(['decode', '-f', 'jsonl'], lines.map((line) => JSON.stringify(line)).join('\n'))
+  const { problems, rootCause, readings, hex } = JSON.parse(out.trimEnd().split('\n').at(-1)!) as {
+    problems: { severity: string }[]
+    rootCause: { message: string } | null
+    readings: { what: string }[]
+    hex: string
+  }
+  const isMalformed = problems.some(({ severity }) => /error|incomplete/.test(severity))
+  // Of a mistake in masked bytes, a finding gives only the name.
+  const names = hex.includes('**') ? [readings[0]?.what ?? ''] : []
+  return { isMalformed, causes: [rootCause?.message ?? '', ...names] }
+}
+
+/** Lists verify no records. A mistake in the first bytes of a header makes it another exchange. */
+function isCovered(trial: Trial): boolean {
+  const { bytes, broken, known } = trial
+  const first = bytes.findIndex((byte, at) => at >= 4 && byte !== broken[at])
+  const isVerified = layoutOf({ ...trial, bytes: broken }).problems.some(({ path }) => !/\.Records\b/.test(path))
+  const isAfterHead = first < 0 || first >= (known.side === 'request' ? 12 : 8)
+  return isAfterHead && int32At(broken, 0) === broken.length - 4 && isVerified
+}
+
+async function expectSameJudgement(trial: Trial & Recorded): Promise<void> {
+  const [paste, capture] = [
+    await judgePaste(trial, trial.broken),
+    await judgeCapture(captureOf(stepsOf(trial, trial.broken))),
+  ]
+  const name = `${trial.mistakes}, seed ${SEED}: ${hexEncode(trial.broken).slice(0, 400)}`
+  expect
+    .soft([capture.isMalformed, capture.finding !== undefined], name)
+    .toEqual([paste.isMalformed, paste.isMalformed])
+  const hasCause = paste.causes.some((cause) => capture.finding?.includes(cause))
+  if (paste.isMalformed) expect.soft(hasCause, `${name}\n${paste.causes[0]}\n${capture.finding}`).toBe(true)
+}
+
+async function expectAll(trials: Iterable<Trial>): Promise<void> {
+  const covered = [...trials].filter(isCovered)
+  expect(covered).not.toEqual([])
+  for (const trial of covered) await expectSameJudgement(trial)
+}
+
+describe('a frame is malformed in a capture exactly if it is so in a paste, and for the same first cause', () => {
+  it('with one mistake', () => expectAll(generateTrials(RECORDED, 1, runs(800), SEED)))
+
+  it.each(SLIPS)('with the slip: $name', ({ slip }) => expectAll(generateSlips(RECORDED, slip, runs(120), SEED)))
+
+  it.each([1, 3, 500])('with a mistake in each of %i elements', (length) =>
+    expectAll(generateLoopTrials(RECORDED, 'element', length, runs(length < 500 ? 120 : 64), SEED)),
+  )
+
+  it('with a size that counts itself', async () => {
+    const pick = seededPick(SEED)
+    for (let run = 0; run < runs(240); run++) {
+      const frame = pick(RECORDED)
+      const broken = frame.bytes.slice()
+      new DataView(broken.buffer).setInt32(0, broken.length)
+      await expectSameJudgement({ ...frame, broken, mistakes: 'the size counts itself' })
+    }
+  })
+})
+
+it('never calls a sound frame malformed that is cut, or has a gap', async () => {
+  const pick = seededPick(SEED)
+  for (let run = 0; run < runs(800); run++) {
+    const frame = pick(RECORDED)
+    const { bytes } = frame
+    const offsets = Array.from({ length: bytes.length - 1 }, (_, i) => i + 1)
+    const start = pick([pick(offsets), bytes.length - 4])
+    const end = pick([bytes.length, ...offsets.filter((one) => one > start).slice(0, 8)])
+    const steps = stepsOf(frame, bytes)
+    const [sender] = steps.pop()!
+    const pieces = [bytes.subarray(0, start), bytes.subarray(start, end), bytes.subarray(end)]
+    const segments = scripted([...exchanges(-7), ...steps, ...pieces.map((piece): Step => [sender, piece])])
+    const captured = end === bytes.length ? segments.slice(0, -2) : segments.toSpliced(-2, 1)
+    const { isMalformed, finding, rows } = await judgeCapture(pcapFile(toPackets(captured)))
+    expect({ isMalformed, finding }, `seed ${SEED}, without ${start} to ${end}: ${rows}`).toEqual({
+      isMalformed: false,
+    })
+  }
+})

@@ -1,0 +1,233 @@
+/** Whoever writes a broker reads the cause of its mistake in every list, and in the tap's terminal. */
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { concat } from '../../codec/bytes/byte-arrays.ts'
+import { encodeFrame, hexEncode, spliced, utf8Encode } from '../../codec/index.ts'
+import { readPackets } from '../../codec/testdata/cut-captures.ts'
+import { pcapFile } from '../../codec/testdata/traffic/files.ts'
+import { exchanges, readSteps, scripted, type Step, toPackets } from '../../codec/testdata/traffic/scripted.ts'
+import { captureStream } from '../tap/capture-stream.ts'
+import { TappedConversation } from '../tap/tapped-conversation.ts'
+import { runWith } from '../testing/fake-io.ts'
+
+interface Finding {
+  readonly code: string
+  readonly severity: string
+  readonly message: string
+  readonly cause: string | null
+}
+
+const recording = (name: string): Uint8Array =>
+  readPackets(`codec/testdata/captures/planted-mistakes/${name}.pcapng.gz`)
+const captureOf = (steps: readonly Step[]): Uint8Array => pcapFile(toPackets(scripted(steps)))
+
+async function listFindings(input: Uint8Array | string): Promise<Finding[]> {
+  const { findings } = JSON.parse((await runWith(['summary', '-f', 'json'], input)).out) as { findings: Finding[] }
+  return findings.filter(({ cause }) => cause === null)
+}
+
+const listProblems = async (input: Uint8Array): Promise<string[][]> =>
+  (await runWith(['frames', '-f', 'jsonl'], input)).out
+    .trimEnd()
+    .split('\n')
+    .map((line) => (JSON.parse(line) as { problems: string[] }).problems)
+
+describe.each([
+  ['size-counts-itself', 'error', /Cause: The size is 51, but 47 bytes follow it: it counts its own 4 bytes/],
+  ['size-pipelined', 'error', /Likely cause: the size counts its own 4 bytes/],
+  ['header-tag', 'error', /Cause: An ApiVersions response always has header v0/],
+  ['throttle-first', 'warning', /Cause: .*ThrottleTimeMs/],
+  ['no-throttle', 'error', /possible cause.*ThrottleTimeMs/],
+  ['request-count', 'error', /Cause: .* was written as an int16/],
+])('%s', (name, severity, cause) => {
+  it('is one finding with the cause, also after saving', async () => {
+    const saved = ['jsonl', 'pcapng'].map(
+      async (format) => (await runWith(['frames', '-f', format], recording(name))).bytes,
+    )
+    for (const input of [recording(name), ...(await Promise.all(saved))])
+      expect(await listFindings(input)).toMatchObject([
+        { code: 'malformed-frame', severity, message: expect.stringMatching(cause) as string },
+      ])
+  })
+
+  it('marks its rows, which a filter selects, and takes nothing from their fields', async () => {
+    const select = async (...options: string[]) =>
+      (await runWith(['frames', ...options], recording(name))).out.split('\n')
+    const marked = (await select()).filter((row) => row.includes('malformed'))
+    expect(marked).not.toEqual([])
+    expect(await select('--filter=is:malformed')).toEqual([...marked, ''])
+    expect(await select('--filter=is:malformed (throttled || error || incomplete)')).toEqual([''])
+  })
+
+  it('has the cause in the JSON line of its first frame alone', async () => {
+    const problems = (await listProblems(recording(name))).map((all) => all.join(' '))
+    expect(problems.filter((text) => cause.test(text))).toHaveLength(1)
+  })
+})
+
+it('calls no frame truncated whose size counts itself', async () => {
+  const saved = (await runWith(['frames', '-f', 'jsonl'], recording('size-counts-itself'))).out
+  for (const input of [recording('size-counts-itself'), saved]) {
+    const { out, notes } = await runWith(['frames'], input)
+    expect(out + notes).not.toContain('truncated')
+    expect(notes).toContain('4 frames have a size that is too large')
+    expect((await runWith(['decode'], input)).out).toContain('Cause: The size is 51')
+  }
+})
+
+it.each([
+  ['ok-sound', []],
+  ['ok-quota', ['throttled']],
+  ['ok-broker-dies', ['closed-by-broker']],
+])('finds nothing malformed in %s', async (name, codes) => {
+  expect((await listFindings(recording(name))).map(({ code }) => code)).toEqual(codes)
+  expect((await runWith(['frames'], recording(name))).out).not.toContain('malformed')
+})
+
+const metadata = (side: 'request' | 'response', correlationId: number, topics = 1): Uint8Array =>
+  encodeFrame({
+    side,
+    apiKey: 3,
+    version: 4,
+    header: { correlationId, ...(side === 'request' && { clientId: 'app' }) },
+    body: { topics: Array.from({ length: topics }, (_, i) => ({ name: `orders-${i}` })) },
+  })
+
+function withSize(bytes: Uint8Array, size = bytes.length - 4, isLittleEndian = false): Uint8Array {
+  const copy = bytes.slice()
+  new DataView(copy.buffer).setInt32(0, size, isLittleEndian)
+  return copy
+}
+
+const withoutThrottleTime = (bytes: Uint8Array) =>
+  withSize(spliced(bytes, [{ start: 8, end: 12, bytes: new Uint8Array() }]))
+const withHeaderTags = (bytes: Uint8Array) => withSize(spliced(bytes, [{ start: 8, end: 8, bytes: new Uint8Array(1) }]))
+const exchange = (id: number, mistake: (bytes: Uint8Array) => Uint8Array, topics?: number): Step[] => [
+  ['client', metadata('request', id, topics)],
+  ['broker', mistake(metadata('response', id, topics))],
+]
+
+it.each([1, 3, 500])('names a little-endian size in a response of %i topics', async (topics) => {
+  const capture = captureOf(exchange(1, (bytes) => withSize(bytes, bytes.length - 4, true), topics))
+  expect(await listFindings(capture)).toMatchObject([{ message: expect.stringContaining('little-endian') as string }])
+})
+
+it('has one finding for each mistake in an API, however many frames show it', async () => {
+  const steps = [withoutThrottleTime, withHeaderTags].flatMap((mistake, i) =>
+    Array.from({ length: 500 }, (_, n) => exchange(1 + 500 * i + n, mistake, 1 + (n % 3))).flat(),
+  )
+  const findings = (await listFindings(captureOf(steps))).filter(({ code }) => code === 'malformed-frame')
+  expect(findings.map(({ message }) => /ThrottleTimeMs|tag buffer/.exec(message)?.[0]).sort()).toEqual([
+    'ThrottleTimeMs',
+    'tag buffer',
+  ])
+})
+
+it('names the mistake of a login, but not its password', async () => {
+  const header = { correlationId: 9, clientId: 'app' }
+  const body = { authBytes: utf8Encode('\0alice\0Zq7-heron') }
+  const login = encodeFrame({ side: 'request', apiKey: 36, version: 2, header, body })
+  const withoutHeaderTags = withSize(spliced(login, [{ start: 17, end: 18, bytes: new Uint8Array() }]))
+  const [finding] = await listFindings(captureOf([...exchanges(1), ['client', withoutHeaderTags]]))
+  expect(finding!.message).toContain('tag buffer')
+  expect(finding!.message).not.toMatch(/Zq7|heron|5a 71/)
+})
+
+describe('the offer of a broker', () => {
+  it.each([
+    ['only-metadata-12', /rdkafka sent nothing after ApiVersions, on 4 connections.* Metadata only v12/],
+    ['no-list-offsets', /offers Produce, but not ListOffsets/],
+  ])('is noted in %s', async (name, text) => {
+    expect(await listFindings(recording(name))).toMatchObject([
+      { code: 'unsupported-version', severity: 'info', message: expect.stringMatching(text) as string },
+    ])
+  })
+
+  const ask = (clientSoftwareName: string, keys: readonly number[]): Step[] => {
+    const frame = { apiKey: 18, version: clientSoftwareName === '' ? 0 : 3 }
+    const body: Record<string, string> =
+      clientSoftwareName === '' ? {} : { clientSoftwareName, clientSoftwareVersion: '1' }
+    const apiKeys = keys.map((apiKey) => ({ apiKey, minVersion: 0, maxVersion: 4 }))
+    return [
+      ['client', encodeFrame({ ...frame, side: 'request', header: { correlationId: 1, clientId: 'app' }, body })],
+      ['broker', encodeFrame({ ...frame, side: 'response', header: { correlationId: 1 }, body: { apiKeys } })],
+    ]
+  }
+  const ALL = [0, 1, 2, 3, 12, 18]
+  const CLOSE: Step[] = [
+    ['client', 'FIN'],
+    ['broker', 'FIN'],
+  ]
+  const stops = [...ask('shop', ALL), ...CLOSE]
+  it.each([
+    ['a client that stops three times', [stops, stops, stops], 1],
+    ['one that stops twice', [stops, stops], 0],
+    ['one that works on another connection', [stops, stops, stops, [...ask('shop', ALL), ...exchanges(2)]], 0],
+    ['connections that are still open', [ask('shop', ALL), ask('shop', ALL), ask('shop', ALL)], 0],
+    ['a health check', Array.from({ length: 5 }, () => [...ask('', ALL), ...CLOSE]), 0],
+    ['a controller', [ask('shop', [1, 18])], 0],
+  ])('with %s gives its number of findings', async (_, connections, count) => {
+    const segments = connections.flatMap((steps, i) => scripted(steps, { clientPort: 40_000 + i }))
+    expect(await listFindings(pcapFile(toPackets(segments)))).toHaveLength(count)
+  })
+})
+
+describe('the tap', () => {
+  afterEach(() => vi.useRealTimers())
+
+  function openTap() {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    const notes: string[] = []
+    const tap = new TappedConversation({ keep: 1 << 24, showSecrets: false, note: (text) => notes.push(text) })
+    const watcher = tap.connected({ client: '127.0.0.1:40000', broker: '127.0.0.1:9092' })
+    const play = (steps: readonly Step[]): void => {
+      for (const [sender, bytes] of steps) watcher.bytes(sender === 'broker', bytes as Uint8Array, performance.now())
+    }
+    const save = async (): Promise<Uint8Array> => {
+      tap.end()
+      const chunks: Uint8Array[] = []
+      for await (const chunk of captureStream(tap.buffer)) chunks.push(chunk)
+      return concat(chunks)
+    }
+    return { notes, play, save }
+  }
+
+  it('warns once of each mistake, with its cause', () => {
+    const { notes, play } = openTap()
+    for (const [id, mistake] of [withHeaderTags, withHeaderTags, withoutThrottleTime].entries())
+      play(exchange(id, mistake))
+    expect(notes).toEqual([
+      expect.stringMatching(/^Warning: 127.0.0.1:9092 sent a malformed Metadata v4 response. .*tag buffer/),
+      expect.stringContaining('ThrottleTimeMs'),
+    ])
+  })
+
+  it.each([1, 3, 500])(
+    'names a size that is too large while the connection is open, with %i topics',
+    async (topics) => {
+      const { notes, play, save } = openTap()
+      const stalled = exchange(1, (bytes) => withSize(bytes, bytes.length), topics)
+      play(stalled)
+      vi.advanceTimersByTime(999)
+      expect(notes).toEqual([])
+      vi.advanceTimersByTime(1)
+      expect(notes).toEqual([expect.stringContaining('counts its own 4 bytes')])
+      // The page and the file end the frame where the tap did.
+      play(exchanges(2))
+      const { steps } = await readSteps(await save())
+      expect(steps).toEqual(
+        [...stalled, ...exchanges(2)].map(([sender, bytes]) => `${sender} ${hexEncode(bytes as Uint8Array)}`),
+      )
+    },
+  )
+
+  it('waits for a sound frame that comes slowly', async () => {
+    const { notes, play, save } = openTap()
+    play([['client', metadata('request', 1, 0)]])
+    for (const byte of metadata('response', 1, 0)) {
+      play([['broker', Uint8Array.of(byte)]])
+      vi.advanceTimersByTime(2000)
+    }
+    expect(notes).toEqual([])
+    expect(await listProblems(await save())).toEqual([[], []])
+  })
+})
