@@ -8,7 +8,7 @@ import {
   toMark,
   InputError,
 } from '../../codec/index.ts'
-import { sizeOption, textOption } from '../process/arguments.ts'
+import { flagOption, sizeOption, textOption } from '../process/arguments.ts'
 import type { Arguments, Command } from '../process/command.ts'
 import { decodeFrames, type InputFrame } from '../decoding/decode-frames.ts'
 import { PRINT_HELP } from '../decoding/decode-help.ts'
@@ -86,6 +86,7 @@ type Reporter = Pick<Io, 'note' | 'status'>
 async function startSending(args: Arguments, io: Io, reporter: Reporter): Promise<ReadFrames> {
   const options = await readBrokerOptions(args, io)
   const decoding = {
+    showSecrets: flagOption(args, 'show-secrets'),
     limit: sizeOption(args, 'limit'),
     topic: textOption(args, 'topic'),
     supply: await openSchemas(args, io),

@@ -12,6 +12,7 @@ import {
   openValues,
   readAs,
   RecordReader,
+  unmask,
   withRecords,
 } from '../../codec/index.ts'
 import { EXIT } from '../process/command.ts'
@@ -50,6 +51,7 @@ export interface DecodeFramesOptions {
   readonly topicNames?: ReadonlyMap<string, string>
   /** Gets a sentence if batches are left compressed. */
   readonly onLimit?: (note: string) => void
+  readonly showSecrets?: boolean
 }
 
 /** Requests that never get a response, as with acks=0, must not fill the memory. */
@@ -81,12 +83,23 @@ class RecentRequests {
   }
 }
 
+function unmaskCause(diagnosis: Diagnosis): Diagnosis {
+  const { rootCause: cause } = diagnosis
+  if (!cause?.unmasked) return diagnosis
+  return { ...diagnosis, rootCause: { ...unmask(cause), ...(cause.problem && { problem: unmask(cause.problem) }) } }
+}
+
+const unmaskProblems = (assessment: Assessment): Assessment => ({
+  ...assessment,
+  entries: assessment.entries.map((one) => (one.kind === 'problem' ? { ...one, problem: unmask(one.problem) } : one)),
+})
+
 /** `chosen` is what the options say about every frame. */
 export async function* decodeFrames(
   { count, frames }: Pick<FoundInput, 'count'> & { readonly frames: AsyncIterable<InputFrame> },
   chosen: Partial<FrameSpec>,
   progress: ProgressLine,
-  { limit, topic, supply, topicNames = new Map(), onLimit }: DecodeFramesOptions = {},
+  { limit, topic, supply, topicNames = new Map(), onLimit, showSecrets }: DecodeFramesOptions = {},
 ): AsyncGenerator<DiagnosedFrame> {
   let index = 0
   const requests = new RecentRequests()
@@ -116,9 +129,10 @@ export async function* decodeFrames(
       printed: found.printed,
     })
     const spaces = await openAllCompressed(layout, { limit, onLimit })
-    const diagnosis = { ...diagnosed, layout }
+    const diagnosis = { ...(showSecrets === true ? unmaskCause(diagnosed) : diagnosed), layout }
     const { spec, outOfTurn } = found
-    const assessment = assessFrame(diagnosis, { decompressed: spaces.slice(1), spec, request, outOfTurn })
+    const assessed = assessFrame(diagnosis, { decompressed: spaces.slice(1), spec, request, outOfTurn })
+    const assessment = showSecrets === true ? unmaskProblems(assessed) : assessed
     if (diagnosis.spec.side === 'request') requests.add(index, found.bytes, diagnosis.spec)
     yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, assessment }
     // A closed pipe is noticed only if other events can be handled in between.

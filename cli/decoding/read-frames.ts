@@ -26,6 +26,7 @@ import {
   checkVersion,
   choiceOption,
   findApi,
+  flagOption,
   integerOption,
   sideOption,
   sizeOption,
@@ -97,6 +98,7 @@ export interface FrameOptions {
   readonly limit?: number | undefined
   readonly topic?: string | undefined
   readonly supply?: SchemaSupply
+  readonly showSecrets?: boolean
 }
 
 /** The form of the input and the spec of its frames, from the options or else from the name of the file. Throws UsageError. */
@@ -121,7 +123,7 @@ export async function frameOptions(args: Arguments, io: Io, files = args.positio
   const named = textOption(args, 'topic') ?? (isInFolder ? ofFolder : undefined)
   // Other topics matter only for choosing a schema.
   const topic = supply.isGiven || hasOwnFormats(named) ? named : choiceOption(args, 'topic', KNOWN_TOPICS)
-  return { inputs, form, chosen, limit, topic, supply }
+  return { inputs, form, chosen, limit, topic, supply, showSecrets: flagOption(args, 'show-secrets') }
 }
 
 /** Reads the file or standard input, and prints notes on it. */
@@ -175,6 +177,7 @@ export async function readFrames(options: FrameOptions, io: Io): Promise<ReadFra
     ...(topic !== undefined && { topic }),
     ...(supply && { supply }),
     topicNames: inputs.topicNames,
+    showSecrets: options.showSecrets === true,
     onLimit: (note) => {
       found.isIncomplete = true
       io.note(note)

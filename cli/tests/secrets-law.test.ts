@@ -176,6 +176,26 @@ describe.each(Object.entries(RECORD_KINDS))('no output has the secret of a recor
   })
 })
 
+it.each(Object.entries(MESSAGE_KINDS))(
+  'no problem quotes a secret that is read as a length: %s',
+  async (kind, plant) => {
+    const [secret] = fc.sample(SECRETS, 1) as [string]
+    const frame = Buffer.from(plant(secret).frames[0]!)
+    // Before the secret are its length, and in a login the user's name.
+    for (const lost of kind === 'login' ? [7, 9, 11] : [1]) {
+      const at = frame.indexOf(secret)
+      const broken = Buffer.concat([frame.subarray(0, at - lost), frame.subarray(at)])
+      broken.writeInt32BE(broken.length - 4)
+      const text = hexEncode(broken)
+      expectNoLeak({ ...(await runCommands(text)), ...(await paste(text, secret, kind.includes('plugin'))) }, secret)
+      if (lost === 11)
+        expect((await runWith(['decode', '--show-secrets'], text)).out).toContain(
+          `declares ${broken.readInt32BE(at - lost)}`,
+        )
+    }
+  },
+)
+
 const FRAME = '0000000f0012000000000001000568656c6c6f'
 const TEXTS: Readonly<Record<string, (secret: string) => string>> = {
   properties: (secret) => `sasl.password=${secret}\n${FRAME}`,

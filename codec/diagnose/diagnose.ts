@@ -22,7 +22,7 @@ import { type Candidate, candidatesFor } from './recognise/candidates.ts'
 import { type Chosen, requestAt } from './possible-specs.ts'
 import { type Diagnosis, type Explanation, type Foreign, isNested, type Remark } from './diagnosis.ts'
 import { withDoubts } from './cause/doubts.ts'
-import { withSecrets } from './cause/fix-secrets.ts'
+import { maskCause, quotesSecret, withSecrets } from './cause/fix-secrets.ts'
 import { isMisread } from './cause/misreading.ts'
 import { rank } from './cause/rank.ts'
 import { explainNestedValues } from './cause/nested-repairs.ts'
@@ -114,10 +114,12 @@ export function diagnose(
   const lacksSize = lacksSizeBy(spec, chosen)
   const others = candidates.filter((one) => !sameSpec(one.spec, found.spec))
   const request = isRequestOf(requestLayout, plain) ? requestLayout : undefined
-  const explanations = hasNoFrame ? [] : withDoubts(probe, explanationsOf(probe, others, chosen, expectedId, request))
-  const causes = explanations.filter(({ doubt }) => doubt !== 'cut')
-  const rootCause = rootCauseOf(plain, causes, foreign, lacksSize)
   const { opened: layout } = probe
+  const proposed = hasNoFrame ? [] : withDoubts(probe, explanationsOf(probe, others, chosen, expectedId, request))
+  const explanations = proposed.filter((one) => !quotesSecret(one, layout))
+  const causes = explanations.filter(({ doubt }) => doubt !== 'cut')
+  const cause = rootCauseOf(plain, causes, foreign, lacksSize)
+  const rootCause = cause && maskCause(cause, plain, layout)
   // With a known cause, an odd name is only one of its consequences.
   const isExplained = rootCause !== undefined && rootCause.code === causes[0]?.code
   // A refusal that has its v0 body is only decoded in the wrong version.

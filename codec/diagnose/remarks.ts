@@ -32,13 +32,14 @@ export function remarksOn(layout: Layout, expectedId?: number, checksValues = tr
   const id = expectedId === undefined ? -1 : layout.row('header.correlationId')
   if (id >= 0 && layout.value(id) !== expectedId) add('correlation-id', 'warning', id, expectedId)
   for (let row = 0; row < layout.rowCount; row = after(row)) {
-    const { secret, name, role, words, region } = layout.shape(row)
+    const { secret, isUnvetted, name, role, words, region } = layout.shape(row)
     // These are masked as a precaution, and are no password in clear text.
     const isPrecaution =
       words === 'sasl.salt' ||
       words === 'sasl.verifier' ||
       (role !== 'field' && (region === 'batch' || region === 'record'))
-    if (secret === true && !isPrecaution && hasContent(layout, row)) add('secret', 'warning', row)
+    const isMasked = secret === true && !isPrecaution && hasContent(layout, row)
+    if (isMasked) add(isUnvetted === true ? 'unvetted' : 'secret', isUnvetted === true ? 'info' : 'warning', row)
     if (checksValues && secret !== true && endsInControlBytes(layout, row)) add('control-bytes', 'warning', row)
     if (role !== 'field') continue
     if (schema?.name === 'FetchResponse' && name === 'Records' && layout.value(row) === null)

@@ -134,6 +134,11 @@ export interface Problem {
    * @internal
    */
   readonly stream?: { readonly codec: string; readonly kind: StreamKind }
+  /**
+   * The numbers, if one of them is masked because it was read from masked bytes.
+   * @internal
+   */
+  readonly unmasked?: Pick<Problem, 'expected' | 'actual'>
 }
 
 /** What can stand where a batch should have its compressed records. */

@@ -71,6 +71,7 @@ export function describeBriefly(layout: Layout, { code, path, severity, stream }
 export const describeValueWarning = ({ code }: Problem): string => TITLES[code] ?? 'The value does not fit its schema.'
 
 const REMARK_TITLES: Partial<Record<Remark['code'], string>> = {
+  unvetted: 'A value is not known to be harmless.',
   secret: 'A secret is sent in clear text.',
   'correlation-id': 'The correlation id does not match.',
   'size-missing': 'The size is missing.',

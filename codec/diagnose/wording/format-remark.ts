@@ -5,6 +5,8 @@ import { describeOffsetDelta, describeOffsetEffect, OFFSET_DELTA_REMEDY } from '
 import type { Remark, RemarkCode } from '../diagnosis.ts'
 
 const SENTENCES: Record<RemarkCode, string> = {
+  unvetted:
+    "this value is not known to be harmless, so it is masked. A broker's plugins can have secrets under any name",
   secret: 'this is a password or token in clear text. Remove it before you share these bytes',
   'correlation-id': 'a response must repeat the correlation id of its request',
   'size-missing':
