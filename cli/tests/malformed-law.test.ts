@@ -159,3 +159,20 @@ it('never calls a sound frame malformed that is cut, or has a gap', async () => 
     })
   }
 })
+
+it('never calls a logged login malformed that is cut', async () => {
+  const handshake = '0000001c0011000100000001000b62696c6c696e672d7376630005504c41494e'
+  const login = '0000002c0024000100000002000b62696c6c696e672d7376630000001300616c696365005a713768756e746572587731'
+  for (let end = 26; end < login.length; end += 2) {
+    const { out } = await runWith(['frames'], `DEBUG send ${handshake}\nDEBUG send ${login.slice(0, end)}...\n`)
+    expect(out, `${end / 2} bytes`).toMatch(/SaslAuthenticate/)
+    expect(out, `${end / 2} bytes`).not.toMatch(/malformed/)
+  }
+})
+
+it('takes a pasted response without its size for sound, also if its first field equals its id', async () => {
+  const metadata = '00000001 00000001 00000001 0001 6b 00002384 ffff 00000001 00000000'
+  const { out } = await runWith(['frames'], `0000000f 0003 0001 00000001 0001 63 00000000\n\n${metadata}\n`)
+  expect(out).toMatch(/Metadata v1 +19 B → 29 B/)
+  expect(out).not.toMatch(/malformed/)
+})

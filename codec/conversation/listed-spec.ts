@@ -4,7 +4,7 @@ import { responseSpec } from '../frame/response-spec.ts'
 import { int32At } from '../bytes/numbers.ts'
 import { specOfPrinted } from '../diagnose/find/printed-frames.ts'
 import type { FrameKind, FrameList } from './frame-list.ts'
-import { clientIdAt, clientIdInHeader } from './frame-start.ts'
+import { clientIdAt, clientIdInHeader, SIZE_LENGTH } from './frame-start.ts'
 import type { Gap } from './kafka-stream.ts'
 
 /** How the bytes of a frame are read, and the topic of its records if the name of the file says it. */
@@ -112,7 +112,9 @@ export function partitionOfFile(list: FrameList, index: number): number | undefi
 /** A pasted frame can start with its header, which the list does not record. */
 export function lacksSize(list: FrameList, index: number, bytes: Uint8Array): boolean {
   const first = list.isResponse(index) ? list.correlationId(index) : (list.apiKey(index) << 16) | list.version(index)
-  return int32At(bytes, 0) === first && int32At(bytes, 4) !== first && list.kind(index) === 'message'
+  if (int32At(bytes, 0) !== first || list.kind(index) !== 'message') return false
+  // The same number twice is a size and a header only if that size covers the bytes.
+  return int32At(bytes, 4) !== first || first + SIZE_LENGTH < bytes.length
 }
 
 /** The client id of a request, with or without its size prefix; undefined if the input lacks it. */
