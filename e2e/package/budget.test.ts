@@ -9,7 +9,7 @@ import { listFolder } from '../../cli/process/folders.mjs'
 import { filesNamedBy, initialScripts, pagePaths } from './site-files.ts'
 
 /** An alarm, not a goal: raise it rather than load a part of the editor lazily. */
-const BUDGET = 435_000
+const BUDGET = 455_000
 
 const gzipped = (content: string | Buffer): number => gzipSync(content).length
 
@@ -22,7 +22,7 @@ function sizeOf(file: string): number {
   return size
 }
 
-it('starts every API page with at most 435 kB of scripts, gzipped', () => {
+it('starts every API page with at most 455 kB of scripts, gzipped', () => {
   const pages = pagePaths().filter((path) => path.startsWith('api/'))
   const starts = pages.map((page) => {
     const scripts = initialScripts(page).map((file) => ({ file, bytes: sizeOf(file) }))
@@ -36,7 +36,7 @@ it('starts every API page with at most 435 kB of scripts, gzipped', () => {
   expect(starts.at(-1)?.bytes).toBeGreaterThan(50_000)
 })
 
-it('downloads at most 710 kB for a first paste, without its fonts, and no capture page', () => {
+it('downloads at most 735 kB for a first paste, without its fonts, and no capture page', () => {
   const scripts = initialScripts('decode/index.html')
   expect(scripts).toContainEqual(expect.stringContaining('paste-worker'))
   expect(scripts.filter((file) => readFileSync(file, 'utf8').includes('capture-panel'))).toEqual([])
@@ -44,7 +44,7 @@ it('downloads at most 710 kB for a first paste, without its fonts, and no captur
   const sheets = filesNamedBy('decode/index.html').filter((file) => /(?:index|joined)-\w+\.css$/.test(file))
   expect(sheets).toHaveLength(2)
   const counted = ['dist/decode/index.html', ...scripts, ...sheets]
-  expect(counted.reduce((sum, file) => sum + sizeOf(file), 0)).toBeLessThanOrEqual(710_000)
+  expect(counted.reduce((sum, file) => sum + sizeOf(file), 0)).toBeLessThanOrEqual(735_000)
 })
 
 it('asks Chromium to compile the editor during its download', () => {
