@@ -73,7 +73,7 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
     ...others.slice(0, MAX_ALTERNATIVES).map(({ what, why }) => [`${paint('bold', what)}: ${why}`]),
   ]
   const recognition = describeRecognition(found)
-  const independent = linesOf(problems.filter(({ isConsequence }) => !isConsequence))
+  const independent = linesOf(problems.filter(({ isConsequence, isInCause }) => !isConsequence && !isInCause))
   const folded = foldConsequences(
     problems.filter(({ isConsequence, severity }) => isConsequence && isBroken(severity)).map(formatEntry),
     paint,

@@ -65,6 +65,8 @@ export interface ProblemEntry extends Placed {
   readonly space: number
   /** Whether it goes away with the cause. */
   readonly isConsequence: boolean
+  /** Whether the cause names it as one of its mistakes, so that sentences need not repeat it. */
+  readonly isInCause: boolean
   /** Whether it is about a record's key or value, which a broker does not read. */
   readonly isOfValue: boolean
   /** Set for the problem that decides what brokers do with a malformed request. */
@@ -97,6 +99,7 @@ export function assess(evidence: FrameEvidence): Assessment {
   const { status, violations, malformed } = applyRules(evidence)
   const cause = findCause(evidence)
   const follows = findConsequences(evidence, cause)
+  const namesCrc = cause?.explanation?.also?.some(({ code }) => code === 'crc') === true
   const entries: Entry[] = cause ? [cause] : []
   for (const [space, { problems }] of [layout, ...decompressed].entries())
     for (const problem of problems)
@@ -106,6 +109,7 @@ export function assess(evidence: FrameEvidence): Assessment {
         problem,
         space,
         isConsequence: space === 0 && follows(problem),
+        isInCause: namesCrc && problem.code === 'crc-mismatch',
         isOfValue: isValueProblem(problem),
         reaction: problem === malformed?.problem ? malformed.reaction : undefined,
       })

@@ -1,6 +1,6 @@
 /** The library's verdict on bytes: their assessment as plain values and sentences. */
 import { nearestRow } from '../edit/edit.ts'
-import { decodeAs } from '../frame/decode.ts'
+import { decodeAs, decodePlain } from '../frame/decode.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import { openAllCompressed } from '../frame/open-compressed.ts'
 import { responseSpec } from '../frame/response-spec.ts'
@@ -11,6 +11,7 @@ import { assessFrame } from './assess-frame.ts'
 import { type Assessment, entriesOf, type Entry, rankEntries } from './assessment.ts'
 import { diagnose } from './diagnose.ts'
 import type { Fix, RootCause } from './diagnosis.ts'
+import { decodesCleanly } from './severe-problems.ts'
 import { formatEntry, type ReportedProblem, reportProblems } from './wording/format-entry.ts'
 
 export interface Verdict extends Pick<LayoutVerdict, 'status' | 'violations'> {
@@ -40,7 +41,10 @@ function summarise(assessment: Assessment, spaces: readonly Layout[]): string {
   const isMalformed = assessment.status === 'malformed'
   const isWorthTelling = (entry: Entry): boolean => {
     if (entry.kind === 'cause') return isMalformed
-    return entry.severity !== 'info' && !(isMalformed && entry.kind === 'problem' && entry.isConsequence)
+    return (
+      entry.severity !== 'info' &&
+      !(isMalformed && entry.kind === 'problem' && (entry.isConsequence || entry.isInCause))
+    )
   }
   const told = rankEntries(assessment).filter(isWorthTelling)
   // Other bytes than Kafka's have one thing wrong with them.
@@ -50,6 +54,13 @@ function summarise(assessment: Assessment, spaces: readonly Layout[]): string {
   const reaction = entriesOf(assessment, 'problem').find((one) => one.reaction)?.reaction
   const rest = others.map(formatEntry).filter((text) => !lead.includes(text))
   return [lead, ...(reaction ? [formatReaction(reaction, assessment.isMisread)] : []), ...rest].join(' ')
+}
+
+/** A refusal of ApiVersions that fits only the requested version is read in that, as in a paste, and gets a warning. */
+function findResponseSpec({ subject: { apiKey, version } }: Layout, bytes: Uint8Array): FrameSpec {
+  const expected = responseSpec({ apiKey, version }, bytes)
+  if (expected.version === version) return expected
+  return [expected, { ...expected, version }].find((spec) => decodesCleanly(decodePlain(bytes, spec))) ?? expected
 }
 
 /**
@@ -62,10 +73,9 @@ export async function judgeFrame(
   request?: Uint8Array,
 ): Promise<Verdict> {
   const asked = request && decodeAs(request, { format: 'size+header+body', side: 'request' })
-  const { apiKey, version } = asked?.subject ?? {}
   const diagnosis = diagnose(
     bytes,
-    asked ? { ...responseSpec({ apiKey, version }, bytes), ...chosen, requestLayout: asked } : chosen,
+    asked ? { ...findResponseSpec(asked, bytes), ...chosen, requestLayout: asked } : chosen,
   )
   const spaces = await openAllCompressed(diagnosis.layout)
   const assessment = assessFrame(diagnosis, { decompressed: spaces.slice(1), request: asked })

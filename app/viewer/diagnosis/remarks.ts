@@ -28,7 +28,7 @@ export function listRemarks(frame: JudgedFrame, state: JudgedState): FrameRemark
   const { title, note, fault, mistakes = [] } = frame.verdict
   const told = [title, note, fault?.cause, ...mistakes.map(({ text }) => text)].join(' ')
   const describeUntold = (entry: Entry): string | undefined => {
-    if (entry.kind === 'cause') return undefined
+    if (entry.kind === 'cause' || (entry.kind === 'problem' && entry.isInCause)) return undefined
     if (entry.kind === 'mismatch')
       return frame.mismatches ? undefined : `${entry.mismatch.title} ${entry.mismatch.rule}`
     if (entry.kind === 'rule') {

@@ -4,7 +4,7 @@ import { concat, sameBytes, spliced, viewOf } from '../../bytes/byte-arrays.ts'
 import { crc32 } from '../../bytes/crc32.ts'
 import { crc32c } from '../../bytes/crc32c.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
-import { encodeRecords, getApi, type Layout } from '../../index.ts'
+import { encodeRecords, getApi, judgeFrame, type Layout } from '../../index.ts'
 import { BATCH_OFFSETS } from '../../records/batch-header.ts'
 import { BATCH_FIELDS } from '../../records/shapes.ts'
 import { BATCH_HEADER, CRC_START } from '../../records/value.ts'
@@ -53,9 +53,11 @@ describe.each(Object.entries(BATCH_MISTAKES))('beside the mistake %s', (code, mi
   const over = (sum: typeof crc32, bytes: Uint8Array): number => sum(bytes, 0, bytes.length)
 
   it.each([1, 3, 500])('the CRC of zlib in %i batches is a second mistake', async (count) => {
-    const { best, problems, consequences } = await explain(count, (sent) => over(crc32, sent))
+    const { best, layout, problems, consequences } = await explain(count, (sent) => over(crc32, sent))
     expect(best.also).toMatchObject([{ code: 'crc', facts: { cause: 'crc-32', places: count } }])
     expect(formatExplanation(best)).toMatch(/2 mistakes\..*CRC-32 of gzip and zlib/)
+    const { message } = await judgeFrame(layout.bytes)
+    expect(message.match(/CRC-32 of gzip/g)).toHaveLength(1)
     expect(consequences!.map((i) => problems[i]!.code)).not.toContain('crc-mismatch')
   })
 
@@ -177,6 +179,13 @@ describe.each([0, 1, 3, 500])('error 35 with %i APIs', (count) => {
       const [{ fix, spec }] = listRepairs(explanations[0]!) as [ReturnType<typeof listRepairs>[0]]
       expect([spliced(bytes, fix.changes), spec.version]).toEqual([refusal(0).subarray(start), 0])
     }
+  })
+
+  it('gets the same from judgeFrame with its request, and the usual refusal gets none', async () => {
+    const { bytes: request } = layOut(getApi('ApiVersions')!, 'request', 3, {})
+    const { status, fix } = await judgeFrame(refusal(3), {}, request)
+    expect([status, spliced(refusal(3), fix!.changes)]).toEqual(['valid', refusal(0)])
+    expect((await judgeFrame(refusal(0), {}, request)).message).toMatch(/^Well-formed/)
   })
 
   it('gets none in v0, and nor does another error', () => {
