@@ -2,6 +2,7 @@
 import {
   FrameList,
   hasUnreadableInput,
+  IDLE_MS,
   loadCodecs,
   RECORD_FORMATS,
   RecordListing,
@@ -104,7 +105,10 @@ async function records(args: Arguments, io: Io): Promise<number> {
     }
     if (writer.length > 0) await flush()
   }
-  const follow = afterEach(() => print(false))
+  const follow = afterEach((chunk) => {
+    if (chunk.length === 0) scan.wait(IDLE_MS)
+    return print(false)
+  })
   let hasLostRecords = false
   const isWhole = await whileOutputIsOpen(async () => {
     await readInputs(inputs, list, io, { sink: scan.add, skipsIndexes: true, onClose: scan.end, progress, follow })

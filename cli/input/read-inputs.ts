@@ -283,11 +283,11 @@ export async function canReadTwice(names: readonly string[], io: Io): Promise<bo
 }
 
 /** For `follow`: does some work after each chunk was read. */
-export const afterEach = (work: () => Promise<void> | void) =>
+export const afterEach = (work: (chunk: Uint8Array) => Promise<void> | void) =>
   async function* (chunks: SourceInput['chunks']): AsyncGenerator<Uint8Array> {
     for await (const chunk of chunks) {
       yield chunk
-      await work()
+      await work(chunk)
     }
   }
 

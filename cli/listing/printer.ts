@@ -2,8 +2,8 @@
 import type { ConversationWriter } from '../../codec/index.ts'
 import type { Io } from '../process/io.ts'
 
-/** How long JSON lines wait for input that may close their connection. */
-const MAX_HOLD_MS = 200
+/** How long JSON lines wait for input that may close their connection. The writer learns of pauses in these steps. */
+const PAUSE_MS = 200
 
 export class Printer {
   readonly #writer: ConversationWriter
@@ -23,10 +23,16 @@ export class Printer {
     let waited = 0
     let since: number | undefined
     let failure: Error | undefined
+    const wait = (): void => {
+      since = performance.now()
+      timer = setTimeout(release, Math.max(0, PAUSE_MS - waited))
+    }
     const release = (): void => {
       waited = 0
-      since = undefined
+      this.#writer.wait(PAUSE_MS)
       this.#writer.release()
+      this.#flush().catch((error: unknown) => (failure = error as Error))
+      wait()
     }
     try {
       for await (const item of input) {
@@ -35,15 +41,7 @@ export class Printer {
         if (since !== undefined) waited += performance.now() - since
         yield item
         await this.#flush()
-        if (!isLive || this.#writer.format !== 'jsonl') continue
-        since = performance.now()
-        timer = setTimeout(
-          () => {
-            release()
-            this.#flush().catch((error: unknown) => (failure = error as Error))
-          },
-          Math.max(0, MAX_HOLD_MS - waited),
-        )
+        if (isLive) wait()
       }
     } finally {
       clearTimeout(timer)

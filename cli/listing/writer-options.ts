@@ -55,6 +55,7 @@ ${columns([
   ['leader, coordinator', 'the leader or coordinator has changed'],
   ['transaction, session', 'records held back by an open transaction; a fetch session begins or ends'],
   ['key:k1, value:PAID', 'part of a decoded key or value; key:=k1 is a whole key, value:null a tombstone'],
+  ['aborted, committed, tombstone', 'a record with this mark; also is:aborted and so on'],
   ['header:trace=ab', 'a record header with this name, and part of its value; also header:trace'],
   ['partition:3, offset:10..20', 'records there; also offset:>=10 and partition:0,2'],
   ['kettle, "two words"', 'part of any name; a string in the bytes, also in compressed batches'],

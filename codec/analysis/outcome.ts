@@ -4,6 +4,8 @@ import type { FrameList } from '../conversation/frame-list.ts'
 import type { Note } from './notes.ts'
 import type { ListedRecord } from './records/listed-record.ts'
 import { isRoutineError } from './usual-errors.ts'
+import { API } from '../catalog/api-keys.ts'
+import { keptAllOn } from './model/sight.ts'
 import { isLongPoll } from './api-traits.ts'
 import { endOfWait } from '../conversation/unseen.ts'
 
@@ -87,6 +89,17 @@ export function outcomeOf(exchange: Exchange): ExchangeOutcome {
   const overdue = endOfWait(list, request) - list.time(request) - (facts?.maxWait ?? 0) * 1000
   if (closed) return overdue < MIN_TIMEOUT_MICROS ? 'client-closed' : 'unanswered'
   return list.hasTimes && overdue < REQUEST_TIMEOUT_MICROS ? 'capture-ended' : 'unanswered'
+}
+
+/** A later close is an idle timeout or a restart. */
+const MAX_CLOSE_DELAY_MICROS = 10e6
+
+/** Whether a broker's close at this time is its answer to the latest Produce request with acks=0, which nothing has confirmed. */
+export function isRefusedByClose(list: FrameList, request: number, time: number): boolean {
+  if (request < list.first || time - list.time(request) > MAX_CLOSE_DELAY_MICROS) return false
+  // The response to a later request would confirm it.
+  const connection = list.connections[list.connection(request)]!
+  return keptAllOn({ connection }, list.time(request), time, (apiKey) => apiKey !== API.Produce)
 }
 
 /** Whether it has an error code that is not routine, or the broker refused it without one. */

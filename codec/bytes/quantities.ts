@@ -3,9 +3,6 @@
 /** A whole number as `1,204,551`. `toLocaleString` takes tens of milliseconds when it is first used. */
 export const formatNumber = (count: number | bigint): string => String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')
 
-/** An int64 id that is held as a double. Kafka counts its ids from 0, but other brokers draw ids that a double rounds. */
-export const formatId = (id: number): string => (Number.isSafeInteger(id) ? String(id) : `≈${id.toExponential(3)}`)
-
 /** With at most one decimal place: `1,204.5`. */
 export const formatRounded = (value: number): string => value.toLocaleString('en', { maximumFractionDigits: 1 })
 

@@ -28,6 +28,21 @@ const CAVEATS = {
     'response was not compared with its request, because a large input is sampled',
     'responses were not compared with their requests, because a large input is sampled',
   ],
+  'unawaited-transaction': [
+    'skipped',
+    'frame was filtered or printed before its transaction had an outcome, because a pipe or the tap cannot wait longer',
+    'frames were filtered or printed before their transactions had an outcome, because a pipe or the tap cannot wait longer',
+  ],
+  'late-close': [
+    'skipped',
+    'Produce request with acks=0 had passed the filter as not failed when the broker closed its connection',
+    'Produce requests with acks=0 had passed the filter as not failed when the broker closed their connections',
+  ],
+  'pending-limit': [
+    'skipped',
+    'request counts as unanswered, because more than 100,000 were pending',
+    'requests count as unanswered, because more than 100,000 were pending',
+  ],
   'unknown-version': ['skipped', 'request has an unknown API or version', 'requests have an unknown API or version'],
   'large-batch': ['skipped', 'batch is over 64 MiB when decompressed', 'batches are over 64 MiB when decompressed'],
   'failed-rule': [

@@ -121,7 +121,7 @@ export function keyTypeOf(formats: RecordFormats, key: Uint8Array | null): numbe
   return key && key.length >= at + 2 ? ((key[at]! << 24) >> 16) | key[at + 1]! : -1
 }
 
-const COORDINATOR_TOPICS = ['__consumer_offsets', '__transaction_state', '__share_group_state']
+export const COORDINATOR_TOPICS = ['__consumer_offsets', '__transaction_state', '__share_group_state']
 
 /** The topics whose records have a known format. */
 export const KNOWN_TOPICS: readonly string[] = [...COORDINATOR_TOPICS, '__cluster_metadata', '__remote_log_metadata']

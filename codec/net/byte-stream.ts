@@ -172,6 +172,10 @@ export const PEERS: readonly Peer[] = [0, 1]
 
 export const otherPeer = (peer: Peer): Peer => (peer === 0 ? 1 : 0)
 
+/** One spelling for an address. */
+export const normaliseAddress = (address: string): string =>
+  address.replace(/[[\]]/g, '').replace(/^(?:localhost|::1|0:0:0:0:0:0:0:1):(?=\d+$)/i, '127.0.0.1:')
+
 /** `host:port` of both sides. */
 export const endpointsOf = ({
   names,

@@ -10,6 +10,7 @@ import { formatRecord } from '../output/writers/record-lines.ts'
 import { RecordListing } from '../output/writers/record-listing.ts'
 import { WriterLookAhead } from '../output/writers/writer-look-ahead.ts'
 import { loadCodecs } from '../records/decompress.ts'
+import { IDLE_MS } from '../sources/live-chunks.ts'
 import { type CaptureInput, type CaptureOptions, CaptureReading } from './capture-reading.ts'
 
 /** Can be iterated once. `coverage` and `notes` are about the input so far, and are complete after the loop. */
@@ -47,7 +48,10 @@ export function readExchanges(input: CaptureInput, options: CaptureOptions = {})
     })
     for await (const step of steps) {
       await ahead.findNames()
-      if (step === 'idle') writer.release()
+      if (step === 'idle') {
+        writer.wait(IDLE_MS)
+        writer.release()
+      }
       yield* pairs.join(writer.drainLines())
       reading.dropOldFrames()
     }
@@ -73,7 +77,8 @@ export function readRecords(input: CaptureInput, options: CaptureOptions = {}): 
   }
   async function* read(): AsyncGenerator<RecordLine, void> {
     await loadCodecs()
-    for await (const _ of reading.steps({ sink: listing.scan.add, onClose: listing.scan.end })) {
+    for await (const step of reading.steps({ sink: listing.scan.add, onClose: listing.scan.end })) {
+      if (step === 'idle') listing.scan.wait(IDLE_MS)
       yield* drain(false)
       reading.dropOldFrames((frame) => listing.dropBefore(frame))
     }

@@ -1,5 +1,5 @@
 /** Reads the headers of the batches in a record set, without making rows or objects. Messages of magic 0 and 1 count as batches. */
-import { int32At, int64At, uint16At } from '../bytes/numbers.ts'
+import { int32At, int64At, type Long, longAt, uint16At } from '../bytes/numbers.ts'
 import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET, MESSAGE_HEAD } from './value.ts'
 
 /** Offsets in the header of a batch of magic 2. */
@@ -24,7 +24,7 @@ const CODEC_MASK = 7
 export const TRANSACTIONAL = 0x10
 export const CONTROL = 0x20
 
-/** `for (cursor.open(bytes, start, end); cursor.next(); )`. Offsets and ids are exact up to 2^53. */
+/** `for (cursor.open(bytes, start, end); cursor.next(); )`. Offsets are exact up to 2^53. */
 export class BatchCursor {
   bytes: Uint8Array = new Uint8Array(0)
   /** Where the batch begins, and its size as declared. */
@@ -88,8 +88,11 @@ export class BatchCursor {
   get baseOffset(): number {
     return int64At(this.bytes, this.start)
   }
+  get lastOffsetDelta(): number {
+    return this.isLegacy ? 0 : int32At(this.bytes, this.start + BATCH_OFFSETS.lastOffsetDelta)
+  }
   get lastOffset(): number {
-    return this.baseOffset + (this.isLegacy ? 0 : int32At(this.bytes, this.start + BATCH_OFFSETS.lastOffsetDelta))
+    return this.baseOffset + this.lastOffsetDelta
   }
   /** A legacy message counts as one, even if it wraps more. */
   get count(): number {
@@ -99,8 +102,8 @@ export class BatchCursor {
   get maxTimestamp(): number {
     return this.isLegacy ? -1 : int64At(this.bytes, this.start + BATCH_OFFSETS.maxTimestamp)
   }
-  get producerId(): number {
-    return this.isLegacy ? -1 : int64At(this.bytes, this.start + BATCH_OFFSETS.producerId)
+  get producerId(): Long {
+    return this.isLegacy ? -1 : longAt(this.bytes, this.start + BATCH_OFFSETS.producerId)
   }
   get producerEpoch(): number {
     return this.isLegacy ? -1 : (uint16At(this.bytes, this.start + BATCH_OFFSETS.producerEpoch) << 16) >> 16

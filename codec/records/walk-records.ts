@@ -1,20 +1,12 @@
 /** Reads records of every format without making rows, for lists and searches over millions of them. */
 import { crc32 } from '../bytes/crc32.ts'
 import { crc32c } from '../bytes/crc32c.ts'
-import { int32At, int64At } from '../bytes/numbers.ts'
+import { int32At, type Long, longAt } from '../bytes/numbers.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
 import { BATCH_OFFSETS, BatchCursor, MESSAGE_OFFSETS } from './batch-header.ts'
 import { codecOf } from './compression/codecs.ts'
 import { decompressContent, type Decompressors } from './decompress.ts'
 import { BATCH_HEADER, CRC_START, LOG_APPEND_TIME, MAGIC_OFFSET, MESSAGE_HEAD, type RecordHeader } from './value.ts'
-
-/** A bigint only beyond 2^53. */
-export type Long = number | bigint
-
-export function longAt(bytes: Uint8Array, at: number): Long {
-  const value = int64At(bytes, at)
-  return Number.isSafeInteger(value) ? value : new DataView(bytes.buffer, bytes.byteOffset).getBigInt64(at)
-}
 
 export const addToLong = (base: Long, delta: number): Long =>
   typeof base === 'number' && Number.isSafeInteger(base + delta) ? base + delta : BigInt(base) + BigInt(delta)
@@ -28,6 +20,8 @@ export interface Batch {
   readonly attributes: number
   readonly baseOffset: Long
   readonly isControl: boolean
+  /** As its header declares it. A legacy message counts as one. */
+  readonly count: number
   /** The producer id, if the batch is part of a transaction. */
   readonly transaction: Long | undefined
 }
@@ -47,10 +41,10 @@ type OnFault = (fault: BatchFault) => void
 const NO_HEADERS: readonly RecordHeader[] = []
 
 function toBatch(cursor: BatchCursor): Batch {
-  const { start, size, isTruncated, magic, attributes, isControl } = cursor
+  const { start, size, isTruncated, magic, attributes, isControl, count } = cursor
   const bytes = cursor.bytes.subarray(start, start + size)
-  const transaction = cursor.isTransactional ? longAt(bytes, BATCH_OFFSETS.producerId) : undefined
-  return { bytes, isTruncated, magic, attributes, baseOffset: longAt(bytes, 0), isControl, transaction }
+  const transaction = cursor.isTransactional ? cursor.producerId : undefined
+  return { bytes, isTruncated, magic, attributes, baseOffset: longAt(bytes, 0), isControl, count, transaction }
 }
 
 export function* listBatches(set: Uint8Array, onFault?: OnFault): Generator<Batch, void> {

@@ -1,5 +1,15 @@
 /** Made-up traffic for tests of the model and its findings. Times are in milliseconds. */
-import { decodeAs, encodeFrame, FrameList, getApi, Inspection, specOf, summarise, type Value } from '../index.ts'
+import {
+  ConversationWriter,
+  decodeAs,
+  encodeFrame,
+  FrameList,
+  getApi,
+  Inspection,
+  specOf,
+  summarise,
+  type Value,
+} from '../index.ts'
 import { listEvidenceFaults } from './evidence.ts'
 
 export type Body = Record<string, Value>
@@ -84,4 +94,17 @@ export class Scene {
   /** `warning retries`, or `effect retries`. */
   readonly findings = (): string[] =>
     this.summary().findings.map(({ severity, code, cause }) => `${cause === null ? severity : 'effect'} ${code}`)
+}
+/** The scene as a pcapng file. Each exchange gets a correlation id of its own. */
+export function toCapture({ list, frames }: Scene): Uint8Array {
+  const writer = new ConversationWriter(list, { format: 'pcapng' })
+  for (const [index, bytes] of frames.entries()) {
+    const [at, id] = list.isResponse(index) ? [4, list.partner(index)] : [8, index]
+    const numbered = bytes.slice()
+    new DataView(numbered.buffer).setInt32(at, id)
+    writer.take(index, numbered, [])
+  }
+  for (const connection of list.connections) writer.close(connection)
+  writer.end()
+  return writer.output()
 }

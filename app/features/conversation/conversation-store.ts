@@ -12,6 +12,7 @@ import { sayRetractably, warn } from '../../ui/messages.ts'
 import type { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
 import type { TapEndpoint } from '../../workers/conversation/live-loader.ts'
 import type { ReaderHost } from '../../workers/conversation/reader-host.ts'
+import type { BatchTransaction } from '../../workers/conversation/read-exchange.ts'
 import type { RecordList, RecordRef } from '../../workers/conversation/record-list.ts'
 import type { SequenceRun } from '../../workers/conversation/sequence-run.ts'
 import type { ConversationReply, ConversationRow, FoundRow, ReadExchange } from '../../workers/conversation/types.ts'
@@ -160,6 +161,11 @@ export class Conversation {
   async readFrame(frame: number): Promise<FoundFrame | null> {
     const exchange = await this.#call((reader) => reader.read(frame))
     return (exchange?.frame === frame ? (exchange.request ?? exchange.response) : exchange?.response) ?? null
+  }
+
+  /** Empty if the exchange cannot be read, which selecting it has reported. */
+  async readTransactions(first: number): Promise<BatchTransaction[]> {
+    return (await this.#call((reader) => reader.readTransactions(first)).catch(() => undefined)) ?? []
   }
 
   /** Shows a step of a finding, or with an empty id the overview. */

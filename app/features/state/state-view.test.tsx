@@ -66,7 +66,7 @@ it('says which batch a response is for while several are in flight, and names er
 
 it.each([
   [9007199254740991n, '9007199254740991'],
-  [6702933560288305398n, '≈6.703e+18'],
+  [6702933560288305398n, '6702933560288305398'],
 ])('gives no wrong digit of the producer id %s', async (producerId, shown) => {
   const scene = new Scene()
   const batch = { producerId, producerEpoch: 0, baseSequence: 0, records: [{ key: null, value: null }] }

@@ -1,7 +1,6 @@
 /** Renders the cluster's state after a step. It gets plain data, so that captures and stories can share it. */
 import {
   errorName,
-  formatId,
   type PartitionRef,
   type ProducerView,
   type QuorumView,
@@ -63,27 +62,29 @@ export function StateView({
       {others.length > 0 && (
         <StatePart title="Partitions" note={<>as last seen {more}</>}>
           <StateTable columns={['Partition', 'Leader', 'High watermark']}>
-            {others.slice(0, showsAll ? undefined : count).map(({ topic, partition, name, leader, highWatermark }) => (
-              <tr key={name}>
-                <PartitionHeader name={name}>
-                  <button
-                    type="button"
-                    className="state-link"
-                    translate="no"
-                    title="Show its log"
-                    onClick={() => onPartition({ topic, partition })}
-                  >
-                    {visibleText(name)}
-                  </button>
-                </PartitionHeader>
-                <td>
-                  <StateValueView of={leader} format={formatLeader} />
-                </td>
-                <td>
-                  <StateValueView of={highWatermark} />
-                </td>
-              </tr>
-            ))}
+            {others
+              .slice(0, showsAll ? undefined : count)
+              .map(({ topic, partition, cluster, name, leader, highWatermark }) => (
+                <tr key={`${name} ${cluster ?? ''}`}>
+                  <PartitionHeader name={name}>
+                    <button
+                      type="button"
+                      className="state-link"
+                      translate="no"
+                      title="Show its log"
+                      onClick={() => onPartition({ topic, partition, cluster })}
+                    >
+                      {visibleText(cluster === undefined ? name : `${name} (${cluster})`)}
+                    </button>
+                  </PartitionHeader>
+                  <td>
+                    <StateValueView of={leader} format={formatLeader} />
+                  </td>
+                  <td>
+                    <StateValueView of={highWatermark} />
+                  </td>
+                </tr>
+              ))}
           </StateTable>
         </StatePart>
       )}
@@ -136,7 +137,7 @@ function ProducerPart(producer: ProducerView & { readonly note: string } & Pick<
       <Figures
         figures={{
           State: isTransactional && <StateValueView of={state} />,
-          'Producer id': <StateValueView of={producerId} format={formatId} />,
+          'Producer id': <StateValueView of={producerId} format={String} />,
           Epoch: <StateValueView of={epoch} />,
           Partitions: Boolean(partitions?.value.length) && (
             <StateValueView of={partitions} format={(names) => visibleText(formatFirstNames(names))} hidesBefore />

@@ -2,7 +2,6 @@
 import { useContext } from 'react'
 import {
   formatCount,
-  formatId,
   formatNumber,
   type OffsetRange,
   type RunKind,
@@ -58,7 +57,7 @@ export function describeCell({ first, end, kind, holds, batches, producerId, lab
       : Object.entries(holds).map(([contentKind, count]) => describeCount(contentKind as RunKind, count))
   if (label !== undefined) parts.unshift(visibleText(label))
   if (kind === 'fold') parts.push(formatCount(batches, 'batch', 'batches'))
-  if (producerId !== undefined && kind !== 'removed') parts.push(`producer ${formatId(producerId)}`)
+  if (producerId !== undefined && kind !== 'removed') parts.push(`producer ${producerId}`)
   return `${formatOffsets(first, end)}: ${parts.join(', ')}`
 }
 

@@ -34,7 +34,7 @@ import { BatchRows } from './log/batch-rows.ts'
 import { RequestLabels } from './request-labels.ts'
 import { OverviewRun } from './overview-run.ts'
 import { Participants } from './participants.ts'
-import { readExchange } from './read-exchange.ts'
+import { type BatchTransaction, readExchange, readTransactions } from './read-exchange.ts'
 import type { Loader, LoaderContext } from './loader.ts'
 import { RecordList } from './record-list.ts'
 import { SequenceRun } from './sequence-run.ts'
@@ -86,6 +86,8 @@ export class ConversationReader {
   #progressTimer: ReturnType<typeof setTimeout> | undefined
   /** How many topic ids had been named late when the filter started. */
   #lateNames = 0
+  /** The same for the transactions whose end came after their records were read. */
+  #lateEndings = 0
   #minimapLines = 0
   /** Resumes a filter that waits for more frames or facts. */
   #wake: () => void = () => undefined
@@ -176,12 +178,17 @@ export class ConversationReader {
   /** Shows only exchanges that match. */
   filter(text: string): void {
     this.#lateNames = this.#analysis.topics.namedLate.size
+    this.#lateEndings = this.#analysis.records.lateEndings
     if (text !== this.#shown.filter.text) this.#viewReader.postponeLabels()
     this.#shown.setFilter(text)
     this.records.restart(this.#shown.filter)
     this.#overview.update(true)
     this.sequence.update(true)
     this.#progress(true)
+  }
+
+  readTransactions(first: number): Promise<BatchTransaction[]> {
+    return readTransactions(this.#stored, this.#analysis, first)
   }
 
   /** Turns updates of the overview on or off. */
@@ -314,6 +321,7 @@ export class ConversationReader {
     // A topic id has got its name, so exchanges that the filter rejected may match now.
     if (filter.usesTopics === true && this.#analysis.topics.namedLate.size > this.#lateNames)
       return this.filter(filter.text)
+    if (filter.usesTransactions === true && this.#hasLateEndings()) return this.filter(filter.text)
     // How the transactions of a log end is known only after its last batch.
     if (['done', 'stopped'].includes(this.#phase) && this.#analysis.log.finish() && /\b(?:is|log):/i.test(filter.text))
       return this.filter(filter.text)
@@ -332,6 +340,12 @@ export class ConversationReader {
     if (atOnce || now > this.#nextMinimap) this.#sendMinimap()
   }
 
+  /** Filtering starts over for them, so it waits for the end of a file, or until it has caught up with live traffic. */
+  #hasLateEndings(): boolean {
+    const hasCaughtUp = this.#phase === 'live' ? this.#shown.filtered === 1 : ['done', 'stopped'].includes(this.#phase)
+    return hasCaughtUp && this.#analysis.records.lateEndings > this.#lateEndings
+  }
+
   #state(): ConversationState {
     const { rows, all, filter, exchanges, filtered, moved } = this.#shown
     const { list } = this.#stored
@@ -339,6 +353,7 @@ export class ConversationReader {
     return {
       ...this.#loader!.state,
       exchanges: exchanges.length,
+      lateEndings: this.#analysis.records.lateEndings,
       connections: all.connections.size,
       ...this.#participants.count(all.connections),
       duration: list.hasTimes ? list.endTime : undefined,

@@ -103,21 +103,27 @@ export class FilterRun extends StoppableRun {
       const isKnown = !this.#needsFacts || Math.max(exchange.request, exchange.response) < known()
       if (!isKnown && matchesFilter(this.#listFilter, exchange)) break
       if (!matchesFilter(this.#factFilter, exchange)) continue
-      if (isWholeFile(analysis.list, first) && !this.#mayMatchFile(exchange)) continue
-      if (this.#needsBytes) unread.push(first)
-      else put(first, true)
+      const isMatch = this.#needsBytes ? this.#matchUnread(exchange) : true
+      // Results are put in list order.
+      if (isMatch === undefined || (isMatch && unread.length > 0)) unread.push(first)
+      else if (isMatch) put(first, true)
     }
     return { isSliceOver: false, unread }
   }
 
-  /** Most files of a log directory have no records, so terms on records rule them out unread. */
-  #mayMatchFile(exchange: Exchange): boolean {
+  /** Undefined if the filter asks for bytes. Terms on records need none of a file without records, nor `group:` of most frames. */
+  #matchUnread(exchange: Exchange): boolean | undefined {
     const asked = { forBytes: false }
     const bytes = (): Uint8Array[] => {
       asked.forBytes = true
       return []
     }
-    return matchesFilter(this.#filter, { ...exchange, bytes, someRecord: () => false }) || asked.forBytes
+    const someRecord = (): boolean => {
+      asked.forBytes ||= !isWholeFile(exchange.list, Math.max(exchange.request, exchange.response))
+      return false
+    }
+    const isMatch = matchesFilter(this.#filter, { ...exchange, bytes, someRecord })
+    return asked.forBytes ? undefined : isMatch
   }
 
   /** Reads the bytes of these exchanges, and returns those that match the whole filter. */

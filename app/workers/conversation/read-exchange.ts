@@ -11,12 +11,15 @@ import {
   sidesOf,
   specOf,
   toRecordFrame,
+  transactionMarkOf,
   worstOf,
   type FrameList,
   type Gap,
+  type RecordFrame,
   type StoredConversation,
 } from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
+import type { ListAnalysis } from './list-analysis.ts'
 import type { ReadExchange } from './types.ts'
 import type { VisibleRows } from './visible-rows.ts'
 import { CHANGED_FILE } from '../unreadable-file.ts'
@@ -59,6 +62,29 @@ export async function readExchange(
     ...(requestFrame && { request: requestFrame }),
     ...(responseFrame && { response: responseFrame }),
   }
+}
+
+export interface BatchTransaction {
+  /** The offset of the batch in its frame. */
+  readonly start: number
+  /** As in the table of records. */
+  readonly mark: string | undefined
+}
+
+/** How the transactions of an exchange's batches ended. It decompresses none. */
+export async function readTransactions(
+  stored: StoredConversation,
+  { records }: ListAnalysis,
+  first: number,
+): Promise<BatchTransaction[]> {
+  const { list } = stored
+  if (first < list.first) return []
+  const frames: RecordFrame[] = []
+  await stored.readFrames(framesOf(list, first), (index, bytes, gaps) => {
+    frames.push(toRecordFrame(list, index, bytes, gaps))
+  })
+  frames.sort((a, b) => a.index - b.index)
+  return records.describeBatches(frames).map((batch) => ({ start: batch.start, mark: transactionMarkOf(batch) }))
 }
 
 /** Counts the earlier frames with the same connection, direction and correlation id. */

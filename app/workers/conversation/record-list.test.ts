@@ -1,5 +1,6 @@
 /** The worker's list of records: the same as the CLI's, with filters, notes and cancelling. */
 import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { runWith } from '../../../cli/testing/fake-io.ts'
 import { encodeRecords, hexDecode, RECORD_FORMATS, utf8Encode } from '../../../codec/index.ts'
@@ -74,4 +75,31 @@ it('shows the fields of a commit’s key first, and exports its type first', asy
   ])
   const exported = await reader.records.export(seen.records!.run, 0, 1, 'jsonl', true)
   expect(await exported.text()).toContain(`{"type":"OffsetCommitKey","data":${data}}`)
+})
+
+it('selects exactly the rows with a mark, also if the filter is set before the end of a transaction is read', async () => {
+  const file = new File([gunzipSync(readFileSync('codec/testdata/captures/transactions/timeout.pcap.gz'))], 'a.pcap')
+  const seen: { records?: RecordsState | null; state?: ConversationState } = {}
+  const reader = new ConversationReader((reply) => Object.assign(seen, reply))
+  const listRows = async (count: number) => {
+    await expect.poll(() => seen.records).toMatchObject({ status: 'done', count })
+    return reader.records.rows(0, count)
+  }
+  await reader.open([file], 'aborted')
+  const aborted = await listRows(10)
+  expect(aborted.every(({ marks }) => marks.includes('aborted'))).toBe(true)
+  await expect.poll(() => seen.state?.matches).toBe(4)
+  expect(await reader.readTransactions(aborted[0]!.exchange)).toEqual([
+    { start: aborted[0]!.batchStart, mark: 'aborted' },
+  ])
+  reader.filter('is:committed')
+  expect((await listRows(30)).every(({ marks }) => marks.includes('committed'))).toBe(true)
+  for (const [filter, matches] of [
+    ['EndTxn commit', 4],
+    ['EndTxn committed', 3],
+    ['EndTxn -is:committed', 1],
+  ] as const) {
+    reader.filter(filter)
+    await expect.poll(() => seen.state?.matches).toBe(matches)
+  }
 })

@@ -61,6 +61,8 @@ export interface ConversationState {
   readonly searchNotes: readonly string[]
   /** As in Filter. */
   readonly hasBareWord?: boolean | undefined
+  /** Grows when a transaction ends whose end was shown as not seen. */
+  readonly lateEndings?: number
   /** The number of exchanges that match the filter. */
   readonly matches: number
   /** The number of failed connections in the list. */

@@ -141,5 +141,5 @@ it.each([1, 3, 500])('names the folder of each record, if a partition has %i', {
     '--filter',
     'offset:0',
   )
-  expect(out.match(/\[paid.*\]/g)).toEqual(count === 1 ? null : brokers.map((name) => `[paid-0 in ${name}]`))
+  expect(out.match(/\[paid.*?\]/g)).toEqual(count === 1 ? null : brokers.map((name) => `[paid-0 in ${name}]`))
 })

@@ -2,6 +2,7 @@
  * What each frame changes, and which partitions it names. The model has one high watermark for a partition, but a diagram also
  * shows when each fetcher learns it, so fetches are compared with the previous one on their connection.
  */
+import { toLong } from '../../bytes/numbers.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { Ints } from '../../conversation/ints.ts'
@@ -210,7 +211,7 @@ export class FrameChanges {
   /** Markers name their transaction only by its producer id. */
   #mentionMarkers(frame: SeenFrame): void {
     for (const { producerId } of bodyOf<{ markers: { producerId: bigint }[] }>(frame).markers ?? []) {
-      const transaction = this.model.transactions.byProducerId.get(Number(producerId))
+      const transaction = this.model.transactions.byProducerId.get(toLong(producerId))
       if (transaction) this.#mention(transaction.id, CHANGED)
     }
   }

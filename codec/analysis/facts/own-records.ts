@@ -5,7 +5,6 @@
 import type { Layout } from '../../layout/layout.ts'
 import { MASK } from '../../layout/secrets.ts'
 
-const MAX_RECORDS = 100
 /** Fields that are shown of a key and of a value. */
 const MAX_FIELDS = 4
 /** These fields only say how to decode the rest, so they are not shown. */
@@ -14,7 +13,7 @@ const HIDDEN_FIELDS = /^(recordType|version|frameVersion|apiKey|apiVersion)$/
 /** The layout's keys and values must be decoded already. Passwords and tokens are masked. */
 export function summariseInternalRecords(layout: Layout): string[] {
   const lines: string[] = []
-  for (let row = 0; row < layout.rowCount && lines.length < MAX_RECORDS; row++) {
+  for (let row = 0; row < layout.rowCount; row++) {
     if (layout.shape(row).role !== 'record') continue
     const parts = layout.children(row).flatMap((part) => {
       const { carries } = layout.shape(part)

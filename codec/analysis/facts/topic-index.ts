@@ -15,9 +15,15 @@ export class TopicIndex {
   readonly unnamed = new Set<string>()
   /** The ids that got their name after they were used. What was filtered or printed until then lacks it. */
   readonly namedLate = new Set<string>()
+  readonly #ids = new Map<string, Set<string>>()
 
   /** The name of a topic id if it is known by now; otherwise the text itself. */
   readonly nameOf = (text: string): string => this.names.get(text) ?? text
+
+  /** A topic has had several ids if it was created again, or if several clusters have it. */
+  idsOf(name: string): Iterable<string> {
+    return this.#ids.get(name) ?? []
+  }
 
   /** Like `nameOf`, for an id that a frame uses. Remembers the id if it has no name yet. */
   use(id: string): string {
@@ -27,6 +33,7 @@ export class TopicIndex {
 
   name(id: string, name: string): void {
     this.names.set(id, name)
+    this.#ids.set(name, (this.#ids.get(name) ?? new Set<string>()).add(id))
     if (this.unnamed.delete(id)) this.namedLate.add(id)
   }
 

@@ -2,7 +2,7 @@
 import { listApis } from '../../catalog/apis.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import { knownFields, quoteFilterValue } from './filter-fields.ts'
-import { FILTER_KEYS, FILTER_WORDS, STATE_TERMS } from './filter-terms.ts'
+import { FILTER_KEYS, FILTER_WORDS, listStates } from './filter-terms.ts'
 
 /** Puts the text in parentheses if it has a top-level `||`. */
 function parenthesise(text: string): string {
@@ -88,7 +88,7 @@ function listValues(prefix: string, names: FilterNames): FilterNames {
   const errors = Object.values(MEANINGS.table('errors')!.values).map(({ name }) => name)
   const all: FilterNames = {
     api: listTerms().API!,
-    is: Object.keys(STATE_TERMS),
+    is: listStates(),
     error: errors.slice(1),
     errorcode: errors,
     ...names,

@@ -7,12 +7,13 @@ import {
   isFilterKey,
   isProperty,
   keyedTerm,
+  orEnding,
   propertyTerm,
   word,
-  wordOrEnding,
 } from './filter-terms.ts'
 import type { Exchange } from '../outcome.ts'
-import { containsTerm } from './record-terms.ts'
+import { TRANSACTION_MARKS } from '../records/record-marks.ts'
+import { containsTerm, MARK_TERMS } from './record-terms.ts'
 
 export type { Exchange, FilterTerm }
 export { latencyOf, waitOf } from '../outcome.ts'
@@ -28,6 +29,10 @@ export interface Filter {
   readonly usesTopics?: boolean
   /** @internal Whether it has a bare word, which can match a record without matching its exchange. */
   readonly hasBareWord?: boolean
+  /** @internal Whether it depends on how transactions end. */
+  readonly usesTransactions?: boolean
+  /** @internal Whether it asks for failures, which for a Produce request with acks=0 only a later close shows. */
+  readonly usesFailures?: boolean
 }
 
 /** The `key:value` terms that only one caller has, such as the page of a log. Undefined for all others. */
@@ -59,6 +64,8 @@ class Parser {
   problem: string | undefined
   hint: string | undefined
   hasBareWord = false
+  usesTransactions = false
+  usesFailures = false
   #at = 0
   #depth = 0
 
@@ -106,6 +113,8 @@ class Parser {
     const key = this.#eat(/([a-z]+):/iy)?.[1]?.toLowerCase()
     const { value, isQuoted } = this.#value()
     if (key === undefined) return isQuoted ? [containsTerm(value)] : this.#word(value)
+    if (key === 'is' && Object.hasOwn(MARK_TERMS, value)) return this.#mark(value)
+    this.usesFailures ||= key === 'is' && value === 'failed'
     const own = this.ownTerms?.(key, value)
     if (own !== undefined) return value === '' ? [] : asTerms(own)
     if (value === '' && !isQuoted) return isFilterKey(key) ? [] : this.#word(`${key}:`)
@@ -127,9 +136,17 @@ class Parser {
     if (/^and$/i.test(text)) this.hint ??= `"${text}" is searched for in names. All terms have to match without it.`
     const api = getApi(text)
     if (api) return api.apiKey
-    const term = this.findsEndings ? wordOrEnding(text) : word(text)
-    this.hasBareWord ||= typeof term !== 'string' && term.word !== undefined
-    return asTerms(term)
+    if (Object.hasOwn(MARK_TERMS, text.toLowerCase())) return this.#mark(text.toLowerCase())
+    const term = word(text)
+    if (typeof term === 'string') return term
+    this.hasBareWord ||= term.word !== undefined
+    return [this.findsEndings ? orEnding(text, term) : term]
+  }
+
+  #mark(name: string): FilterTerm[] {
+    this.usesTransactions ||= Object.hasOwn(TRANSACTION_MARKS, name)
+    const term = MARK_TERMS[name]!()
+    return [this.findsEndings ? orEnding(name, term) : term]
   }
 
   #comparison(name: string, operator: Operator, start: number): FilterTerm[] | string {
@@ -171,15 +188,17 @@ export function parseFilter(text: string): Filter {
   return parseFilterWith(text)
 }
 
-/** With `findsEndings`, `commit` and `abort` also find an EndTxn. Programs' filters keep selecting what they did. */
+/** With `findsEndings`, `commit`, `abort` and their marks also find an EndTxn. */
 export function parseFilterWith(text: string, ownTerms?: OwnTerms, findsEndings?: boolean): Filter {
   const parser = new Parser(text, ownTerms, findsEndings)
   const terms = parser.alternatives()
-  const { problem, hint, hasBareWord } = parser
+  const { problem, hint, hasBareWord, usesTransactions, usesFailures } = parser
   const usesTopics = /\btopic\s*[:=!]/i.test(text) || terms.some((term) => term.word !== undefined)
   return {
     terms,
     ...(hasBareWord && { hasBareWord }),
+    ...(usesTransactions && { usesTransactions }),
+    ...(usesFailures && { usesFailures }),
     ...(usesTopics && { usesTopics }),
     ...(problem !== undefined && { problem }),
     ...(hint !== undefined && { hint }),

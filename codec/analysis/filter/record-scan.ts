@@ -7,7 +7,9 @@ import type { FrameSink } from '../../conversation/kafka-stream.ts'
 import { isWholeFile } from '../../conversation/listed-spec.ts'
 import type { BatchContext, ListedRecord } from '../records/listed-record.ts'
 import type { RecordNotes } from './record-notes.ts'
-import { canHoldRecords, type RecordFrame, type RecordReader, toRecordFrame } from '../records/record-reader.ts'
+import { type RecordFrame, toRecordFrame } from '../records/record-frame.ts'
+import type { RecordReader } from '../records/record-reader.ts'
+import { TransactionQueue } from './transaction-queue.ts'
 import { traitsOf } from '../api-traits.ts'
 
 export interface RecordExchange {
@@ -69,24 +71,25 @@ export const mayHaveRecords = (list: FrameList, frame: number): boolean =>
 export class RecordScan {
   readonly #tracker: ExchangeTracker
   readonly #pending = new Map<number, RecordFrame>()
-  readonly #complete: RecordExchange[] = []
-  #completeBytes = 0
+  readonly #complete: TransactionQueue<RecordExchange>
 
   constructor(
     readonly list: FrameList,
     readonly reader: RecordReader,
-    isFiltered = true,
+    { terms, usesFailures }: Filter,
+    notes: RecordNotes,
   ) {
+    this.#complete = new TransactionQueue(reader, notes)
     this.#tracker = new ExchangeTracker(
       list,
       (exchange) => {
         const frames = [exchange.request, exchange.response].flatMap((index) => this.#pending.get(index) ?? [])
         for (const { index } of frames) this.#pending.delete(index)
-        if (frames.length > 0) this.#complete.push({ exchange, frames })
-        this.#completeBytes += sizeOf(frames)
+        if (frames.length > 0) this.#complete.add({ exchange, frames }, frames)
       },
-      isFiltered,
+      terms.length > 0,
     )
+    this.#tracker.holdsOneWay = usesFailures === true
     this.#tracker.notes.model.reader.readsContents = false
   }
 
@@ -102,24 +105,22 @@ export class RecordScan {
 
   /** Ends one connection, or the input. Pending requests have no response. */
   readonly end = (connection?: Connection): void => {
+    if (connection) this.#tracker.closeOneWay(connection)
     if (!connection || this.#tracker.hasPending(connection.index))
       this.#tracker.end((request) => !connection || this.list.connection(request) === connection.index)
   }
 
-  /** Removes the complete exchanges. Up to `maxHeldBytes` of them stay behind one whose transaction is still open. */
-  drain(maxHeldBytes = 0): RecordExchange[] {
-    const isOpen = (frame: RecordFrame) => canHoldRecords(frame.spec) && this.reader.hasOpenTransaction(frame)
-    let count = 0
-    for (const { frames } of this.#complete) {
-      if (this.#completeBytes < maxHeldBytes && frames.some(isOpen)) break
-      this.#completeBytes -= sizeOf(frames)
-      count++
-    }
-    return this.#complete.splice(0, count)
+  /** Live input has had nothing for this time. */
+  wait(ms: number): void {
+    this.#tracker.wait(ms)
+    this.#complete.wait(ms)
+  }
+
+  /** Removes the complete exchanges. Unless `isFinal`, some stay behind one whose transaction has no outcome yet. */
+  drain(isFinal: boolean): RecordExchange[] {
+    return this.#complete.drain(isFinal)
   }
 }
-
-const sizeOf = (frames: readonly RecordFrame[]): number => frames.reduce((sum, { bytes }) => sum + bytes.length, 0)
 
 /** Tests the records of one exchange. Terms on topics and records apply to each record, all others to the exchange. */
 export function createRecordTest({ exchange, frames }: RecordExchange, filter: Filter, notes?: RecordNotes) {

@@ -3,28 +3,30 @@ import { hexDecode } from '../../bytes/hex.ts'
 import { createByteSearch } from '../../bytes/search-bytes.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import { isInSnapshot } from '../../conversation/listed-spec.ts'
-import type { Long } from '../../records/walk-records.ts'
+import type { Long } from '../../bytes/numbers.ts'
 import type { RecordPart } from '../../nested/values/types.ts'
+import { COORDINATOR_TOPICS } from '../../nested/field-formats.ts'
+import { countDeclared, type FrameFacts } from '../facts/frame-facts.ts'
 import { topicIndexOf } from '../facts/topic-index.ts'
 import { compare, type Operator } from './filter-fields.ts'
 import type { FilterTerm } from './filter-terms.ts'
 import { type Exchange, firstFrameOf } from '../outcome.ts'
 import { decodeHeaderValue } from '../records/header-value.ts'
-import type { ListedRecord } from '../records/listed-record.ts'
+import type { BatchContext, ListedRecord } from '../records/listed-record.ts'
+import { isTombstone, TRANSACTION_MARKS } from '../records/record-marks.ts'
 import type { RecordNotes } from './record-notes.ts'
-import { type BytesTest, type RecordFrame, RecordReader, toRecordFrame } from '../records/record-reader.ts'
+import { type RecordFrame, toRecordFrame } from '../records/record-frame.ts'
+import { type BatchTests, type BytesTest, RecordReader } from '../records/record-reader.ts'
 
-interface RecordTest {
+interface RecordTest extends BatchTests {
   (record: ListedRecord): boolean
-  /** False if no record of plain text in these bytes can match, so that a search can skip their batch. */
-  readonly mayMatch?: BytesTest | undefined
 }
 
 /** For `Exchange.someRecord`. What cannot be read is counted once, however many terms there are. */
 export function searchRecords(reader: RecordReader, frames: () => readonly RecordFrame[], notes?: RecordNotes) {
   let uncounted = notes
   return (test: RecordTest, decodes: boolean): boolean => {
-    for (const record of reader.read(frames(), uncounted?.addFault, test.mayMatch)) {
+    for (const record of reader.read(frames(), uncounted?.addFault, test)) {
       if (test(record)) return true
       if (decodes) uncounted?.addDecoded(record)
     }
@@ -33,24 +35,64 @@ export function searchRecords(reader: RecordReader, frames: () => readonly Recor
   }
 }
 
+/** For an exchange that comes without a search. Only its own frames say how its transactions ended. */
+function searchAlone(exchange: Exchange) {
+  const reader = new RecordReader({ topics: topicIndexOf(exchange.list) })
+  const frames = exchange
+    .bytes()
+    .map((bytes, side) => toRecordFrame(exchange.list, side === 0 ? firstFrameOf(exchange) : exchange.response, bytes))
+  for (const frame of frames) reader.learn(frame)
+  return searchRecords(reader, () => frames)
+}
+
 function someRecord(exchange: Exchange, test: RecordTest, decodes: boolean): boolean {
-  if (exchange.record) return test(exchange.record)
-  const frames = () =>
-    exchange
-      .bytes()
-      .map((bytes, side) =>
-        toRecordFrame(exchange.list, side === 0 ? firstFrameOf(exchange) : exchange.response, bytes),
-      )
-  return (exchange.someRecord ?? searchRecords(new RecordReader({ topics: topicIndexOf(exchange.list) }), frames))(
-    test,
-    decodes,
-  )
+  return exchange.record ? test(exchange.record) : (exchange.someRecord ?? searchAlone(exchange))(test, decodes)
 }
 
 const recordsTerm = (test: RecordTest, decodes = false): FilterTerm => ({
   needs: 'bytes',
   matches: (exchange) => someRecord(exchange, test, decodes),
 })
+
+const batchTerm = (matches: (batch: BatchContext) => boolean): FilterTerm =>
+  recordsTerm(Object.assign(({ batch }: ListedRecord) => matches(batch), { mayMatchBatch: matches }))
+
+/** The marks of a row that are terms, as bare words and after `is:`. */
+export const MARK_TERMS: Readonly<Record<string, () => FilterTerm>> = {
+  aborted: () => batchTerm(TRANSACTION_MARKS.aborted),
+  committed: () => batchTerm(TRANSACTION_MARKS.committed),
+  tombstone: () => recordsTerm(isTombstone),
+}
+
+/** The group or transactional id in the key of a coordinator's record. */
+function groupOf({ key }: ListedRecord): string | undefined {
+  if (key?.format !== 'kafka') return undefined
+  const { data } = JSON.parse(key.text) as { data: Partial<Record<'group' | 'groupId' | 'transactionalId', string>> }
+  return data.group ?? data.groupId ?? data.transactionalId
+}
+
+const isCoordinatorTopic = (name: string | null): boolean => COORDINATOR_TOPICS.some((topic) => topic === name)
+
+/** A group that a frame names, or a record of `__consumer_offsets` or another topic of a coordinator. */
+export function groupTerm(isWanted: (group: string) => boolean): FilterTerm {
+  const mayMatchBatch = ({ topic }: BatchContext): boolean => isCoordinatorTopic(topic)
+  const inRecord = (record: ListedRecord): boolean => {
+    const group = mayMatchBatch(record.batch) ? groupOf(record) : undefined
+    return group !== undefined && isWanted(group)
+  }
+  const test = Object.assign(inRecord, { mayMatchBatch })
+  return {
+    needs: 'bytes',
+    matches: (exchange) => {
+      const facts = exchange.facts()
+      if (facts.some(({ groups }) => groups.some(isWanted))) return true
+      const index = topicIndexOf(exchange.list)
+      const mayHaveKeys = (one: FrameFacts): boolean =>
+        countDeclared(one) > 0 && index.resolve(one.topics).some(isCoordinatorTopic)
+      return facts.some(mayHaveKeys) && someRecord(exchange, test, false)
+    },
+  }
+}
 
 /** In the decoded text or in the bytes; `0x` starts hex. */
 function partContains(part: RecordPart, text: string): RecordTest {

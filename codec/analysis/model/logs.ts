@@ -1,4 +1,5 @@
 /** Fills each partition's index of batches from Produce exchanges, fetches and log segments. Only where history is kept. */
+import type { Long } from '../../bytes/numbers.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { baseOffsetOfFile, isSnapshotFile, specOf } from '../../conversation/listed-spec.ts'
 import { parseOffsetCheckpoint } from '../../conversation/offset-checkpoint.ts'
@@ -25,6 +26,11 @@ export function recordsOf({ bytes, start, size }: BatchCursor): PlainRecord[] {
   return batch ? [...listRecords(batch)] : []
 }
 
+interface Undecided {
+  readonly batches: { readonly index: BatchIndex; readonly offset: number }[]
+  hasAskedToCommit: boolean
+}
+
 export class Logs {
   /** The partitions that have log segments. Segments without their folder are in one with index -1. */
   readonly inFiles = new Set<Partition>()
@@ -32,8 +38,8 @@ export class Logs {
   readonly #checkpoints = new Map<string, Observed<number> | null>()
   readonly #files = new WeakMap<Session, { partition: Partition; end: number; frame: number }>()
   readonly #unnamed = new UnnamedPartitions((file, count) => (count > 1 ? `${file} and ${count - 1} more` : file))
-  /** By producer id: the batches of its open transaction. */
-  readonly #undecided = new Map<number, { readonly index: BatchIndex; readonly offset: number }[]>()
+  /** By cluster and producer id: the batches of its open transaction, and whether it has asked to commit them. */
+  readonly #undecided = new Map<string, Undecided>()
   readonly #batches = new BatchCursor()
   readonly #scanner = new FrameScanner()
 
@@ -57,14 +63,23 @@ export class Logs {
     if (offset < (partition.acknowledged?.truncatedEnd ?? -1)) index.replace(batch)
     else index.add(batch)
     if (kind === 'data') return
-    const undecided = this.#undecided.get(producerId) ?? []
-    if (undecided.length === 0) setBounded(this.#undecided, producerId, undecided)
-    if (undecided.length < MAX_UNDECIDED) undecided.push({ index, offset })
+    const key = this.#keyOf(producerId)
+    if (!this.#undecided.has(key)) setBounded(this.#undecided, key, { batches: [], hasAskedToCommit: false })
+    const { batches } = this.#undecided.get(key)!
+    if (batches.length < MAX_UNDECIDED) batches.push({ index, offset })
   }
 
-  endTransaction(frame: number, producerId: number, isAborted: boolean): void {
-    for (const { index, offset } of this.#undecided.get(producerId) ?? []) index.end(offset, frame, isAborted)
-    this.#undecided.delete(producerId)
+  askToCommit(producerId: Long): void {
+    const undecided = this.#undecided.get(this.#keyOf(producerId))
+    if (undecided) undecided.hasAskedToCommit = true
+  }
+
+  /** A new epoch aborts what is open, but a commit can have succeeded despite its error. */
+  endTransaction(frame: number, producerId: Long, by: 'commit' | 'abort' | 'epoch'): void {
+    const { batches = [], hasAskedToCommit } = this.#undecided.get(this.#keyOf(producerId)) ?? {}
+    this.#undecided.delete(this.#keyOf(producerId))
+    if (by === 'epoch' && hasAskedToCommit === true) return
+    for (const { index, offset } of batches) index.end(offset, frame, by !== 'commit')
   }
 
   /** A Fetch or ShareFetch response. */
@@ -131,6 +146,10 @@ export class Logs {
 
   checkpointOf(partition: Partition): Observed<number> | undefined {
     return this.inFiles.has(partition) ? (this.#checkpoints.get(partition.name) ?? undefined) : undefined
+  }
+
+  #keyOf(producerId: Long): string {
+    return `${this.partitions.cluster} ${producerId}`
   }
 
   #hasTransactions(bytes: Uint8Array, { start, end }: PartitionRow): boolean {

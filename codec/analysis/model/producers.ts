@@ -1,4 +1,5 @@
 /** Idempotent producers: their epochs, and for each partition the sequences sent and acknowledged (KIP-98). */
+import { type Long, toLong } from '../../bytes/numbers.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
@@ -24,7 +25,7 @@ export class Sequences {
 }
 
 export class Producer {
-  readonly id = new Observed<number>()
+  readonly id = new Observed<Long>()
   /** The highest producer epoch seen so far. */
   readonly epoch = new Observed<number>()
   readonly client = new Observed<string>()
@@ -33,13 +34,13 @@ export class Producer {
 }
 
 export class Producers {
-  readonly all = new Map<number, Producer>()
+  readonly all = new Map<Long, Producer>()
 
   /** The response to InitProducerId or EndTxn. */
   takeEpoch(frame: SeenFrame): Producer | undefined {
     const { producerId = -1n, producerEpoch = -1 } = bodyOf<{ producerId: bigint; producerEpoch: number }>(frame)
     if (producerId < 0n || frame.facts.errors.length > 0) return undefined
-    return this.#updateProducer(frame, Number(producerId), producerEpoch, 'ProducerId', 'ProducerEpoch')
+    return this.#updateProducer(frame, toLong(producerId), producerEpoch, 'ProducerId', 'ProducerEpoch')
   }
 
   takeSent(frame: SeenFrame, write: Write): Producer {
@@ -80,7 +81,7 @@ export class Producers {
 
   #updateProducer(
     frame: SeenFrame,
-    id: number,
+    id: Long,
     epoch: number,
     idField: string,
     epochField: string,

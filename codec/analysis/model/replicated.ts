@@ -2,6 +2,7 @@
  * What coordinators and controllers write to their own logs, as followers fetch it: the real states of transactions, and
  * changes of leaders. These values are apart from those that clients see, which findings judge.
  */
+import { type Long, toLong } from '../../bytes/numbers.ts'
 import { uint16At } from '../../bytes/numbers.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
 import { valueOf } from '../../frame/value-of.ts'
@@ -30,7 +31,7 @@ const NO_LEADER_CHANGE = -2
 
 export class LoggedTransaction {
   readonly state = new Observed<TransactionState | 'Dead' | 'PrepareEpochFence'>()
-  readonly producerId = new Observed<number>()
+  readonly producerId = new Observed<Long>()
   readonly epoch = new Observed<number>()
   readonly partitions = new Observed<readonly string[]>()
 
@@ -106,7 +107,7 @@ export class Replicated {
     const logged = this.transactions.get(id) ?? new LoggedTransaction(id)
     setBounded(this.transactions, id, logged)
     logged.state.set(state, frame, field, row)
-    logged.producerId.set(Number(fields.producerId), frame, field, row)
+    logged.producerId.set(toLong(fields.producerId), frame, field, row)
     logged.epoch.set(fields.producerEpoch, frame, field, row)
     const topics = fields.transactionPartitions ?? []
     const names = topics.flatMap(({ topic, partitionIds }) => partitionIds.map((index) => `${topic}-${index}`))

@@ -135,7 +135,11 @@ export class Shares {
   #rowsOf({ history }: SeenFrame, group: string, array: string, topics: Topics = []): Row[] {
     return topics.flatMap(({ topicId, partitions }, t) =>
       partitions.flatMap((fields, p) => {
-        const partition = this.partitions.named(topicId, fields.partitionIndex ?? fields.partition ?? -1)
+        const partition = this.partitions.named(
+          topicId,
+          fields.partitionIndex ?? fields.partition ?? -1,
+          this.partitions.cluster,
+        )
         if (!partition) return []
         const groups = this.#all.get(partition) ?? new Map<string, SharePartition>()
         this.#all.set(partition, groups)

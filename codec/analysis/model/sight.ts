@@ -107,8 +107,12 @@ export class Sight {
 }
 
 /** Whether no exchange of the connection in this time was left out of a saved file. */
-export const keptAllOn = ({ connection }: Session, from: number, to: number, apis?: Apis): boolean =>
-  !hides(connection.omitted, from, to, apis)
+export const keptAllOn = (
+  { connection }: Pick<Session, 'connection'>,
+  from: number,
+  to: number,
+  apis?: Apis,
+): boolean => !hides(connection.omitted, from, to, apis)
 
 /** Follows the gaps of one connection through time. */
 export class GapCursor {

@@ -2,6 +2,7 @@
  * The parts of the model that only the state panel needs, and the subjects that each frame concerns. They run only
  * where history is kept, after the other parts have seen the frame.
  */
+import { toLong } from '../../bytes/numbers.ts'
 import { bisect } from '../../bytes/bisect.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
@@ -18,7 +19,6 @@ import type { SeenFrame } from './seen-frame.ts'
 import { type SharePartition, Shares } from './shares.ts'
 import { type Markers, type Transaction, type Transactions } from './transactions.ts'
 import { traitsOf } from '../api-traits.ts'
-import { endingBy } from '../facts/transaction-endings.ts'
 
 /** What the state panel can show, and a frame can be about. A string is the name of a group. */
 export type StateSubject = string | Partition | Producer | Transaction | LoggedTransaction | Quorum | SharePartition
@@ -152,18 +152,20 @@ export class StateHistory {
     for (const name of apiKey === API.AddPartitionsToTxn ? names : names.slice(0, 1))
       this.#addSubject(this.transactions.all.get(name))
     for (const marker of markers) {
-      const transaction = this.transactions.byProducerId.get(Number(marker.producerId))
+      const transaction = this.transactions.byProducerId.get(toLong(marker.producerId))
       this.#addSubject(transaction)
       // The producer may have begun its next transaction by now.
       if (isDone && transaction?.state.value !== 'Ongoing')
-        this.logs.endTransaction(index, Number(marker.producerId), !marker.transactionResult)
+        this.logs.endTransaction(index, toLong(marker.producerId), marker.transactionResult ? 'commit' : 'abort')
       for (const { name, partitionIndexes } of marker.topics)
-        for (const partition of partitionIndexes) this.#addSubject(this.partitions.named(name, partition))
+        for (const partition of partitionIndexes)
+          this.#addSubject(this.partitions.named(name, partition, this.partitions.cluster))
     }
-    const ending = isDone && endingBy(apiKey, committed)
-    if (!ending) return
-    const ended = apiKey === API.EndTxn ? producerId : (bodyOf<Ending>(frame).producerId ?? -1n)
-    this.logs.endTransaction(index, Number(ended), ending === 'abort')
+    if (index === request && committed === true) this.logs.askToCommit(toLong(producerId))
+    const isEndTxn = apiKey === API.EndTxn && committed !== undefined
+    if (!isDone || !(isEndTxn || apiKey === API.InitProducerId)) return
+    const ended = isEndTxn ? producerId : (bodyOf<Ending>(frame).producerId ?? -1n)
+    this.logs.endTransaction(index, toLong(ended), !isEndTxn ? 'epoch' : committed ? 'commit' : 'abort')
     this.#addSubject(this.producers.takeEpoch(frame))
   }
 

@@ -1,6 +1,6 @@
 /** One occurrence of a record in a conversation. Its key and value are decoded on first use, with secrets masked. */
 import { hexEncode } from '../../bytes/hex.ts'
-import { uint16At } from '../../bytes/numbers.ts'
+import { uint16At, type Long } from '../../bytes/numbers.ts'
 import { skipPrintableAscii } from '../../bytes/search-bytes.ts'
 import { valueOf } from '../../frame/value-of.ts'
 import type { PrintedRecord } from '../../input/tools/printed-record.ts'
@@ -13,7 +13,7 @@ import { decodeNested } from '../../nested/decode-nested.ts'
 import type { NestedFormat } from '../../nested/nested-format.ts'
 import { findRecordSecrets, isSecretValue, startsLikeConnectKey } from '../../nested/secrets/secret-records.ts'
 import { METADATA_RECORD } from '../../nested/catalog-formats.ts'
-import { everyRecord, type Long, type PlainRecord } from '../../records/walk-records.ts'
+import { everyRecord, type PlainRecord } from '../../records/walk-records.ts'
 import { detectHeader, mayBeSchemaHeader } from '../../nested/registry/framing.ts'
 import { type ResolvedValue, resolveValue } from '../../nested/values/resolve.ts'
 import type { RecordPart, Schemas } from '../../nested/values/types.ts'
@@ -28,7 +28,10 @@ export interface BatchContext {
   readonly topicId: string | undefined
   readonly partition: number | null
   readonly isControl: boolean
+  /** Also true for rejected records that were sent in a transaction which was then aborted. */
   readonly isAborted: boolean
+  /** Undefined for records outside a transaction, for control records and for rejected ones. */
+  readonly transaction: 'committed' | 'aborted' | 'unknown' | undefined
   readonly hasWrongCrc: boolean
   /** Whether the end of the batch is missing. */
   readonly isTruncated: boolean

@@ -26,7 +26,7 @@ function search(batches: readonly Uint8Array[], mayMatch: BytesTest, name = 'ord
     }
   })
   const faults: string[] = []
-  const records = [...new RecordReader().read(frames, (fault) => faults.push(fault), mayMatch)]
+  const records = [...new RecordReader().read(frames, (fault) => faults.push(fault), { mayMatch })]
   return { offsets: records.map(({ offset }) => offset), faults }
 }
 
@@ -48,6 +48,22 @@ it('searches other records behind the same header', () => {
   const changed = Buffer.concat([kettle.subarray(0, BATCH_HEADER), teapot.subarray(BATCH_HEADER)])
   expect(search([kettle, changed], containing('teapot'))).toEqual({ offsets: [101], faults: ['wrong-crc'] })
   expect(search([changed, kettle], containing('kettle'))).toEqual({ offsets: [101], faults: ['wrong-crc'] })
+})
+
+it('searches other records behind the same header with a right CRC', () => {
+  const stored = (text: string): Buffer => {
+    const records = Buffer.from([2 * (6 + text.length), 0, 0, 0, 1, 2 * text.length, ...Buffer.from(text), 0])
+    // A Snappy block of one literal.
+    const content = Buffer.from([records.length, (records.length - 1) << 2, ...records])
+    const batch = Buffer.concat([kettle.subarray(0, BATCH_HEADER), content])
+    batch.writeInt32BE(batch.length - 12, 8)
+    batch.writeUInt32BE(crc32c(batch.subarray(CRC_START)), CRC_START - 4)
+    return batch
+  }
+  // Two texts with one CRC-32C.
+  const [one, other] = [stored('bozamcidft'), stored('oxchojupsn')]
+  expect(one.subarray(0, BATCH_HEADER)).toEqual(other.subarray(0, BATCH_HEADER))
+  expect(search([one, other], containing('oxchojupsn'))).toEqual({ offsets: [101], faults: [] })
 })
 
 it('reports each copy of a damaged stream', async () => {

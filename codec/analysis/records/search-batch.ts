@@ -2,6 +2,7 @@
  * Skips the batches in which a search cannot match. A capture has a batch again for each replica and consumer, so a
  * search remembers the compressed batches that it has skipped, and does not decompress their copies.
  */
+import { sameBytes } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
 import type { Decompressors } from '../../records/decompress.ts'
@@ -24,35 +25,70 @@ interface BatchSearch {
   readonly onSkip: (recordCount: number) => void
 }
 
-/** For each search, the record counts of the batches that it has skipped, by their identity. */
-const skippedBySearch = /* @__PURE__ */ new WeakMap<BytesTest, Map<string, number>>()
+/** Copies mostly follow their batch closely. One that is forgotten is decompressed again. */
+const MAX_REMEMBERED_BYTES = 4 << 20
 
-/** The length and header, without the offset and epoch that the broker sets. The header's CRC stands for the records. */
-const identify = ({ bytes }: Batch): string =>
+/** The latest batches that a search has skipped, without the offset and epoch that the broker sets. */
+class SkippedBatches {
+  readonly #ring = new Uint8Array(MAX_REMEMBERED_BYTES)
+  /** By length and header. `at` counts all bytes so far, and so passes the end of the ring. */
+  readonly #entries = new Map<string, { readonly at: number; readonly count: number }>()
+  #end = 0
+
+  /** The number of its records, if the batch is a copy. Two batches can have the same header and CRC. */
+  countOf({ bytes }: Batch): number | undefined {
+    const entry = this.#entries.get(identify(bytes))
+    if (!entry || entry.at < this.#end - MAX_REMEMBERED_BYTES) return undefined
+    const [start, content] = [entry.at % MAX_REMEMBERED_BYTES, bytes.subarray(BATCH_HEADER)]
+    return sameBytes(this.#ring.subarray(start, start + content.length), content) ? entry.count : undefined
+  }
+
+  add({ bytes }: Batch, count: number): void {
+    const content = bytes.subarray(BATCH_HEADER)
+    if (content.length > MAX_REMEMBERED_BYTES) return
+    const room = MAX_REMEMBERED_BYTES - (this.#end % MAX_REMEMBERED_BYTES)
+    if (content.length > room) this.#end += room
+    this.#ring.set(content, this.#end % MAX_REMEMBERED_BYTES)
+    setBounded(this.#entries, identify(bytes), { at: this.#end, count })
+    this.#end += content.length
+  }
+
+  delete({ bytes }: Batch): void {
+    this.#entries.delete(identify(bytes))
+  }
+}
+
+const skippedBySearch = /* @__PURE__ */ new WeakMap<BytesTest, SkippedBatches>()
+
+function skippedOf(search: BytesTest): SkippedBatches {
+  if (!skippedBySearch.has(search)) skippedBySearch.set(search, new SkippedBatches())
+  return skippedBySearch.get(search)!
+}
+
+const identify = (bytes: Uint8Array): string =>
   `${bytes.length} ${hexEncode(bytes.subarray(MAGIC_OFFSET, BATCH_HEADER))}`
 
 /** The records of a plain batch, or none if it is skipped. */
 export function searchBatch(batch: Batch, search: BatchSearch): Iterable<PlainRecord> {
   const { mayMatch, onSkip } = search
-  if (!skippedBySearch.has(mayMatch)) skippedBySearch.set(mayMatch, new Map())
-  const skipped = skippedBySearch.get(mayMatch)!
   const isCompressed = (batch.attributes & 7) !== 0
   const isVerified = !batch.isTruncated && !search.hasWrongCrc
-  const id = isCompressed && isVerified ? identify(batch) : undefined
-  if (id !== undefined && skipped.has(id)) {
-    onSkip(skipped.get(id)!)
+  const skipped = isCompressed && isVerified ? skippedOf(mayMatch) : undefined
+  const copied = skipped?.countOf(batch)
+  if (copied !== undefined) {
+    onSkip(copied)
     return []
   }
   const skip: SkipRecords = (records, declared) => {
     if (mayMatch(records) || !areAllLiteral(records, declared)) return false
     const count = Math.max(0, declared)
-    if (id !== undefined) setBounded(skipped, id, count)
+    skipped?.add(batch, count)
     onSkip(count)
     return true
   }
   const onFault = (fault: BatchFault): void => {
     // Each copy of a damaged batch is reported.
-    if (id !== undefined) skipped.delete(id)
+    skipped?.delete(batch)
     search.onFault(fault)
   }
   return listRecords(batch, onFault, search.decompressors, skip)

@@ -3,6 +3,7 @@
  * have millions, so they are columns. One walk from the last batch to the first makes them, because a batch's fate is decided
  * by what follows it.
  */
+import type { Long } from '../../bytes/numbers.ts'
 import { bisect } from '../../bytes/bisect.ts'
 import { API } from '../../catalog/api-keys.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
@@ -59,7 +60,7 @@ export class LogRuns {
     this.kinds = new Uint8Array(scratch, 16 * length, this.to)
     firsts[this.to] = bounds.end ?? -1
     /** By producer id: its next marker, and how many gaps there were by then. */
-    const markers = new Map<number, { readonly code: number; readonly gaps: number }>()
+    const markers = new Map<Long, { readonly code: number; readonly gaps: number }>()
     let gaps = 0
     let newest = -1
     let newestFrame = -1
@@ -79,7 +80,7 @@ export class LogRuns {
           gaps++
         }
         let code = CODE_OF_BATCH[block[at + COLUMN.kind]!]!
-        const producerId = block[at + COLUMN.producerId]!
+        const producerId: Long = block[at + COLUMN.producerId]!
         if (code === CODES.commit || code === CODES.abort)
           markers.set(producerId, { code: code === CODES.commit ? CODES.committed : CODES.aborted, gaps })
         else if (code === CODES.open) {
@@ -105,7 +106,15 @@ export class LogRuns {
   }
 
   /** A value of a run's batch; -1 without one. */
-  column(run: number, name: keyof typeof COLUMN): number {
+  column(run: number, name: Exclude<keyof typeof COLUMN, 'producerId'>): number {
+    return this.#read(run, name)
+  }
+
+  producerIdOf(run: number): Long {
+    return this.#read(run, 'producerId')
+  }
+
+  #read(run: number, name: keyof typeof COLUMN): number {
     const row = this.#rows[run]!
     if (row < 0) return -1
     return this.#blocks[Math.floor(row / MAX_BLOCK_ROWS)]![(row % MAX_BLOCK_ROWS) * COLUMNS + COLUMN[name]]!

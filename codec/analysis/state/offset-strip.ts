@@ -9,6 +9,8 @@ import { layOutCells, type OffsetRange, type StripCell } from './strip-cells.ts'
 export interface PartitionRef {
   readonly topic: string
   readonly partition: number
+  /** The cluster id, only if the conversation has several. */
+  readonly cluster?: string | undefined
 }
 
 export interface PartitionView extends PartitionRef {
@@ -66,8 +68,9 @@ export interface StripOptions {
 const DEFAULT_CELLS = 8
 const MAX_CONSUMERS = 6
 
-export function findPartition(model: ClusterModel, { topic, partition }: PartitionRef): Partition | undefined {
-  if (partition >= 0) return model.partitions.named(topic, partition)
+export function findPartition(model: ClusterModel, { topic, partition, cluster }: PartitionRef): Partition | undefined {
+  const { partitions } = model
+  if (partition >= 0) return partitions.named(topic, partition, cluster && partitions.clusters.keyOf(cluster))
   return [...(model.states?.logs.inFiles ?? [])].find(({ name }) => name === topic)
 }
 
@@ -83,9 +86,14 @@ export function finalStrip(model: ClusterModel, ref: PartitionRef, options?: Str
   return partition && describeStrip(model, new StateStep(model.list, []), partition, options)
 }
 
-export const describePartition = ({ states }: ClusterModel, step: StateStep, partition: Partition): PartitionView => ({
+export const describePartition = (
+  { states, partitions }: ClusterModel,
+  step: StateStep,
+  partition: Partition,
+): PartitionView => ({
   topic: partition.topic.name,
   partition: partition.index,
+  cluster: partitions.clusters.idOf(partition.topic.cluster),
   name: partition.name,
   leader: step.read(newerOf(partition.leader, states?.replicated.partitions.get(partition)?.leader)),
   highWatermark: step.read(partition.highWatermark) ?? step.read(states?.logs.checkpointOf(partition)),

@@ -1,4 +1,5 @@
 /** A producer after a step: its id and epoch, its transaction, and its sequences. */
+import type { Long } from '../../bytes/numbers.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Partition } from '../model/partitions.ts'
 import { Producer, type Sequences } from '../model/producers.ts'
@@ -26,7 +27,7 @@ export interface ProducerSequenceView {
 export interface ProducerView {
   readonly client: string | undefined
   readonly transactionalId: string | undefined
-  readonly producerId: Known<number>
+  readonly producerId: Known<Long>
   readonly epoch: Known<number>
   /** The state of its transaction. */
   readonly state: Known<string>

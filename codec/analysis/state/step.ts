@@ -49,7 +49,8 @@ export const mapTimeline = <From, To>(
   },
 })
 
-const isSame = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
+const isSame = (a: unknown, b: unknown): boolean =>
+  a === b || (typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b))
 
 export class StateStep {
   readonly #frames: ReadonlySet<number>

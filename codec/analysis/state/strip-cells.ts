@@ -1,4 +1,5 @@
 /** Turns the runs of a log into a few cells: one for each offset if they fit, else one for each batch, and folds for the rest. */
+import type { Long } from '../../bytes/numbers.ts'
 import { API } from '../../catalog/api-keys.ts'
 import type { FrameIndex } from '../../conversation/units.ts'
 import { type LogRuns, RUN_KINDS, type RunKind } from './log-runs.ts'
@@ -23,7 +24,7 @@ export interface StripCell {
   readonly holds: Readonly<Partial<Record<RunKind, number>>>
   readonly batches: number
   readonly location: CellLocation | undefined
-  readonly producerId: number | undefined
+  readonly producerId: Long | undefined
   /** Whether the step has first shown it, or the end of its transaction. */
   readonly isChanged: boolean
   /** The key or value of its one record. The model keeps no bytes, so only a caller that has them sets it. */
@@ -89,7 +90,7 @@ function toCell(runs: LogRuns, step: StateStep, from: number, to: number): Strip
   const holds = Object.fromEntries(RUN_KINDS.flatMap((kind, code) => (offsets[code] ? [[kind, offsets[code]]] : [])))
   const cell = { first: firsts[from]!, end: firsts[to]!, holds, batches, location: undefined, producerId: undefined }
   if (to - from > 1) return { ...cell, kind: 'fold', isChanged: false }
-  const [frame, producerId] = [runs.column(from, 'frame'), runs.column(from, 'producerId')]
+  const [frame, producerId] = [runs.column(from, 'frame'), runs.producerIdOf(from)]
   const isChanged = step.has(frame) || step.has(Math.floor(runs.column(from, 'ending') / 2))
   if (batches === 0) return { ...cell, kind: RUN_KINDS[kinds[from]!]!, isChanged }
   const { list } = step

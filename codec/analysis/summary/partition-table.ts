@@ -13,7 +13,10 @@ export interface ConsumerFigures {
   readonly lag: number | null
 }
 
+/** An offset above 2^53 is null, and so is a lag that depends on one. */
 export interface PartitionFigures {
+  /** The cluster id, only if the input has several. */
+  readonly cluster?: string
   readonly topic: string
   readonly partition: number
   readonly leader: number | null
@@ -30,9 +33,11 @@ export interface PartitionFigures {
 
 const recordsOf = ({ produced, fetched }: Partition): number => produced + fetched
 
+const exactOrNull = (offset: number | undefined): number | null => (Number.isSafeInteger(offset) ? offset! : null)
+
 function findHighestEnd(partition: Partition): number | null {
   const end = Math.max(logEndOf(partition)?.value ?? -1, partition.endInOtherFolders)
-  return end < 0 ? null : end
+  return end < 0 ? null : exactOrNull(end)
 }
 
 /** By topic name, then by index. By default of all topics. */
@@ -40,11 +45,15 @@ export function listPartitions(model: ClusterModel, topics?: ReadonlySet<string>
   const owners = findOwners(model)
   return model.partitions.topics
     .filter(({ name }) => topics?.has(name) ?? true)
-    .sort((a, b) => (a.name < b.name ? -1 : 1))
-    .flatMap(({ name, partitions: byIndex }) => {
+    .sort((a, b) =>
+      a.name === b.name ? Number(a.cluster > b.cluster) - Number(a.cluster < b.cluster) : a.name < b.name ? -1 : 1,
+    )
+    .flatMap(({ name, cluster: key, partitions: byIndex }) => {
+      const cluster = model.partitions.clusters.idOf(key)
       const all = [...byIndex.values()].sort((a, b) => a.index - b.index)
       const total = all.reduce((sum, one) => sum + recordsOf(one), 0)
       return all.map((one) => ({
+        ...(cluster !== undefined && { cluster }),
         topic: name,
         partition: one.index,
         leader: one.leader.value === NO_LEADER ? null : (one.leader.value ?? null),
@@ -52,9 +61,9 @@ export function listPartitions(model: ClusterModel, topics?: ReadonlySet<string>
         produced: one.produced,
         fetched: one.fetched,
         share: total === 0 ? null : Math.round((1e4 * recordsOf(one)) / total) / 1e4,
-        highWatermark: one.highWatermark.value ?? null,
+        highWatermark: exactOrNull(one.highWatermark.value),
         logEndOffset: findHighestEnd(one),
-        lastStableOffset: one.lastStableOffset.value ?? null,
+        lastStableOffset: exactOrNull(one.lastStableOffset.value),
         consumers: listConsumers(one, owners.get(one)),
       }))
     })
@@ -64,9 +73,11 @@ export function listPartitions(model: ClusterModel, topics?: ReadonlySet<string>
 function findOwners({ groups, partitions }: ClusterModel): Map<Partition | undefined, Map<string | undefined, string>> {
   const owners = new Map<Partition | undefined, Map<string | undefined, string>>()
   for (const { name, current, protocol } of groups.all.values())
-    for (const { period, client } of protocol === 'share' ? [] : current.values())
+    for (const { period, client, session } of protocol === 'share' ? [] : current.values())
       for (const { topic, partitions: indices } of period?.topics ?? [])
-        for (const partition of indices.map((index) => partitions.named(topic, index)))
+        for (const partition of indices.map((index) =>
+          partitions.named(topic, index, partitions.clusters.of(session?.connection)),
+        ))
           owners.set(partition, (owners.get(partition) ?? new Map<string, string>()).set(name, client))
   return owners
 }
@@ -98,9 +109,9 @@ function listConsumers(
       return {
         client,
         group: group ?? null,
-        position: position ?? null,
-        committed: committed < 0 ? null : committed,
-        lag: end === undefined || from < 0 ? null : Math.max(0, end - from),
+        position: exactOrNull(position),
+        committed: committed < 0 ? null : exactOrNull(committed),
+        lag: from < 0 || exactOrNull(end) === null || exactOrNull(from) === null ? null : Math.max(0, end! - from),
       }
     },
   )

@@ -18,6 +18,8 @@ import type { Schemas } from '../../nested/values/types.ts'
 import { ExchangeLines, type LinePaint } from './exchange-line.ts'
 import { type FramePosition, JsonLines, type LineEvent } from './json-lines.ts'
 import type { Decompressors } from '../../records/decompress.ts'
+import { TransactionQueue } from '../../analysis/filter/transaction-queue.ts'
+import type { RecordFrame } from '../../analysis/records/record-frame.ts'
 import { WriterRecords } from './writer-records.ts'
 import { OmissionLog, type OmittedExchange } from './omission-log.ts'
 import { joinMarks, type UnseenMark } from '../../conversation/unseen-mark.ts'
@@ -82,6 +84,8 @@ export class ConversationWriter {
   readonly #topics: TopicIndex
   /** The writes that wait for topic names, in order. Undefined if the writer never waits, or no longer does. */
   #held: (() => void)[] | undefined
+  /** The writes that wait for the end of a transaction. Undefined if none matters, or a look-ahead has found them all. */
+  #undecided: TransactionQueue<() => void> | undefined
   /** How many of the late names came before anything was filtered without them. */
   #timelyNames = 0
   #hasMatches = false
@@ -96,7 +100,10 @@ export class ConversationWriter {
     this.#options = options
     this.#exchangeLines = new ExchangeLines(options.paint)
     if (format === 'text' || terms.length > 0)
-      this.#tracker = new ExchangeTracker(list, (exchange) => this.#handleExchange(exchange))
+      this.#tracker = new ExchangeTracker(list, (exchange) =>
+        this.#write(() => this.#writeExchange(exchange), exchange),
+      )
+    if (this.#tracker) this.#tracker.holdsOneWay = options.filter?.usesFailures === true
     this.#topics = topicIndexOf(list)
     if (options.waitsForNames === true && (format === 'text' || options.filter?.usesTopics === true)) this.#held = []
     if (format !== 'text' || options.schemas || options.onMatch || terms.some(({ needs }) => needs === 'bytes'))
@@ -106,6 +113,9 @@ export class ConversationWriter {
         showSecrets: options.showSecrets,
         decompressors: options.decompressors,
       })
+    const printsRecords = format === 'text' && options.schemas !== undefined
+    if (this.#records && (printsRecords || options.filter?.usesTransactions === true))
+      this.#undecided = new TransactionQueue(this.#records.reader, this.#records.notes)
     if (format === 'jsonl') this.#lines = new JsonLines(list, options.holdsLastLine === true || terms.length > 0)
     if (format === 'pcapng') this.#parts.push((this.#packets = new PcapngWriter(list)).head)
     if (this.#lines ?? this.#packets) this.#omissions = new OmissionLog(list)
@@ -133,7 +143,9 @@ export class ConversationWriter {
       // An error message can repeat the secret of a request that the filter leaves out. Text has no such messages.
       if (this.format !== 'text') learnSecrets(this.#list, index, bytes)
       this.#buffered?.set(index, { index, bytes: new Uint8Array(bytes), gaps, position })
+      if (this.#undecided) this.#records!.learn({ index, bytes, gaps })
       this.#tracker.take(index, bytes, gaps)
+      this.#writeDecided()
     } else this.#writeFrame({ index, bytes, gaps, position })
   }
 
@@ -156,6 +168,7 @@ export class ConversationWriter {
   /** Ends a connection after its last frame. Its pending requests are unanswered. */
   readonly close = (connection: Connection): void => {
     const list = this.#list
+    this.#tracker?.closeOneWay(connection)
     if (this.#tracker?.hasPending(connection.index) === true) {
       if (this.#options.unansweredLast === true && !this.#packets) {
         if (this.#lines) this.#deferredCloses.push(connection)
@@ -163,13 +176,20 @@ export class ConversationWriter {
       }
       this.#tracker.end((request) => list.connection(request) === connection.index)
     }
-    if (this.#holds()) this.#held!.push(() => this.#writeClose(connection))
-    else this.#writeClose(connection)
+    this.#write(() => this.#writeClose(connection))
   }
 
   /** Whether output is held because of `waitsForNames`. */
   get isWaiting(): boolean {
-    return this.#held !== undefined && this.#topics.unnamed.size > 0
+    return this.#lacksNames || (this.#options.waitsForNames === true && this.#undecided?.isEmpty === false)
+  }
+
+  /**
+   * For a look-ahead, if the writer needs the ends of transactions.
+   * @internal
+   */
+  get learnEndings(): ((frame: RecordFrame) => void) | undefined {
+    return this.#undecided && ((frame) => this.#records!.reader.learn(frame))
   }
 
   /** Writes what has waited for names, and never waits again. */
@@ -178,6 +198,26 @@ export class ConversationWriter {
     this.#held = undefined
     this.#timelyNames = this.#topics.namedLate.size
     for (const write of held) write()
+  }
+
+  /**
+   * In place of `resume`, when `learnEndings` has got all frames.
+   * @internal
+   */
+  resumeWithEndings(): void {
+    this.#writeDecided(true)
+    this.#undecided = undefined
+    this.resume()
+  }
+
+  /**
+   * Live input has had nothing for this time.
+   * @internal
+   */
+  wait(ms: number): void {
+    this.#tracker?.wait(ms)
+    this.#undecided?.wait(ms)
+    this.#writeDecided()
   }
 
   /** Writes a failed attempt to connect. Only pcapng can hold it. */
@@ -192,6 +232,7 @@ export class ConversationWriter {
 
   /** Frames are missing here, so it is not known which requests have a response. */
   skip(): void {
+    this.#writeDecided(true)
     this.#tracker?.dropBefore(Infinity)
     this.#buffered?.clear()
   }
@@ -206,6 +247,7 @@ export class ConversationWriter {
     if (this.#held) this.resume()
     this.#tracker?.end()
     for (const connection of this.#deferredCloses.splice(0)) this.close(connection)
+    this.#writeDecided(true)
     const { tapEnds, endTime } = this.#list
     const mark = joinMarks(this.#omissions?.drain(), tapEnds.length > 0 ? { tapEnds } : undefined)
     this.#lines?.release(() => mark)
@@ -245,11 +287,25 @@ export class ConversationWriter {
     return this.#lines?.drain() ?? []
   }
 
-  /** Whether the next output has to wait. If not, what has waited is written first. */
-  #holds(): boolean {
-    if (this.isWaiting) return true
-    if (this.#held?.length) for (const write of this.#held.splice(0)) write()
-    return false
+  get #lacksNames(): boolean {
+    return this.#held !== undefined && this.#topics.unnamed.size > 0
+  }
+
+  /** Writes in order, when the transactions in these frames have an outcome and all topics have a name. */
+  #write(write: () => void, exchange?: Exchange): void {
+    if (!this.#undecided) return this.#writeNamed(write)
+    this.#undecided.add(write, exchange ? this.#framesOf(exchange)!.map(this.#records!.toRecordFrame) : [])
+    this.#writeDecided()
+  }
+
+  #writeDecided(isFinal = false): void {
+    for (const write of this.#undecided?.drain(isFinal) ?? []) this.#writeNamed(write)
+  }
+
+  #writeNamed(write: () => void): void {
+    if (this.#lacksNames) return void this.#held!.push(write)
+    if (this.#held?.length) for (const earlier of this.#held.splice(0)) earlier()
+    write()
   }
 
   #writeMark(mark: UnseenMark, time: number): void {
@@ -262,28 +318,27 @@ export class ConversationWriter {
       this.#parts.push(this.#packets.close(connection, this.#list.start + connection.closed.time))
   }
 
-  #handleExchange(exchange: Exchange): void {
-    if (this.#holds()) this.#held!.push(() => this.#writeExchange(exchange))
-    else this.#writeExchange(exchange)
+  #framesOf({ request, response }: Exchange): Frame[] | undefined {
+    return this.#buffered && [request, response].flatMap((index) => this.#buffered?.get(index) ?? [])
   }
 
   #writeExchange(exchange: Exchange): void {
     const { filter, schemas } = this.#options
-    const frames = this.#buffered && [exchange.request, exchange.response].flatMap((i) => this.#buffered?.get(i) ?? [])
+    const frames = this.#framesOf(exchange)
     this.#buffered?.delete(exchange.request)
     this.#buffered?.delete(exchange.response)
     if (schemas && this.#records) this.#records.reader.schemas = schemas()
     if (schemas && filter?.terms.length && frames) this.#records?.learnPrefixes(frames)
+    const search = frames && this.#records?.search(frames)
     const withBytes = frames
-      ? { ...exchange, someRecord: this.#records?.search(frames), bytes: () => frames.map(({ bytes }) => bytes) }
+      ? { ...exchange, someRecord: search?.someRecord, bytes: () => frames.map(({ bytes }) => bytes) }
       : exchange
     if (filter && !matchesFilter(filter, withBytes)) return this.omit(exchange)
     this.#hasMatches = true
     if (this.#options.onMatch) return this.#options.onMatch(withBytes)
     if (this.format === 'text') this.#text += `${this.#exchangeLines.format(exchange)}\n`
     else for (const [side, frame] of frames!.entries()) this.#writeFrame(frame, exchange.facts()[side])
-    if (this.format === 'text' && schemas)
-      this.#text += this.#records!.format(frames!, filter?.terms.some(({ needs }) => needs === 'bytes') === true)
+    if (this.format === 'text' && schemas) this.#text += this.#records!.format(frames!, search!.isUsed)
     if (this.#text.length > MAX_TEXT_LENGTH) this.#encodeText()
   }
 

@@ -1,5 +1,5 @@
 /** A record's timestamp as text. */
-import type { Long } from '../../records/walk-records.ts'
+import type { Long } from '../../bytes/numbers.ts'
 
 /** The end of the year 9999. */
 const MAX_TIME = 253_402_300_799_999

@@ -86,7 +86,10 @@ export interface RecordLine {
   readonly tombstone: boolean
   /** `commit`, `abort` or another type of control record. */
   readonly control: string | null
+  /** False also if the end of the transaction was not seen. */
   readonly aborted: boolean
+  /** Absent outside a transaction, and for control records and rejected ones. */
+  readonly transaction?: 'committed' | 'aborted' | 'unknown'
   /** In a snapshot of the metadata log, `offset` only counts the snapshot's records. */
   readonly snapshot?: true
   readonly truncated?: true

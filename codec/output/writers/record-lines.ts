@@ -4,36 +4,23 @@ import { type BatchContext, type DecodedPart, type ListedRecord } from '../../an
 import { decodeHeaderValue } from '../../analysis/records/header-value.ts'
 import { formatTimestamp } from './format-timestamp.ts'
 import { describePartProblem } from '../../analysis/filter/record-notes.ts'
+import { isTombstone, listExportedMarks, listMarks } from '../../analysis/records/record-marks.ts'
 import type { RecordOrigin } from '../../analysis/filter/record-scan.ts'
 import { controlTypeOf } from '../../analysis/facts/transaction-endings.ts'
-import type { Long } from '../../records/walk-records.ts'
+import type { Long } from '../../bytes/numbers.ts'
 import type { RecordPart } from '../../nested/values/types.ts'
 
 export const RECORD_FORMATS = ['text', 'jsonl', 'csv'] as const
 export type RecordFormat = (typeof RECORD_FORMATS)[number]
 
 export const CSV_HEADER =
-  'topic,partition,offset,timestamp,key,value,headers,apiName,stream,n,keyFormat,keySchemaId,valueFormat,valueSchemaId,marks\r\n'
+  'topic,partition,offset,timestamp,key,value,headers,apiName,stream,n,keyFormat,keySchemaId,valueFormat,valueSchemaId,marks,transaction\r\n'
 
 /** With its line break. */
 export function formatRecord(record: ListedRecord, format: RecordFormat, origin: RecordOrigin): string {
   if (format === 'csv') return `${toCsv(record, origin)}\r\n`
   if (format === 'jsonl') return `${visibleJsonText(toJson(record, origin))}\n`
   return `${recordToText(record, origin.apiName)}\n`
-}
-
-export function listMarks(record: ListedRecord): string[] {
-  const { batch, raw } = record
-  const marks: string[] = []
-  if (batch.folder !== undefined) marks.push(visibleText(batch.folder))
-  if (batch.isControl) marks.push(`control: ${controlTypeOf(raw.key)}`)
-  else if (raw.value === null && !record.isUnknown('value')) marks.push('tombstone')
-  if (batch.isSnapshot === true) marks.push('snapshot')
-  if (batch.isTruncated) marks.push('truncated batch')
-  if (batch.hasWrongCrc) marks.push('wrong CRC')
-  if (batch.isAborted) marks.push('aborted')
-  if (batch.error !== undefined) marks.push(`${batch.outcome!}: ${batch.error}`)
-  return marks
 }
 
 const isString = ({ format }: DecodedPart): boolean => format === 'text' || format === 'bytes' || format === 'masked'
@@ -118,7 +105,8 @@ function toJson(record: ListedRecord, { apiName, stream, n }: RecordOrigin): str
     `,"headers":${headersToJson(record)},"apiName":"${apiName}","stream":${stream},"n":${longToJson(n)}` +
     schemaToJson('key', key) +
     schemaToJson('value', value) +
-    `,"tombstone":${!value && !batch.isControl},"control":${control},"aborted":${batch.isAborted}` +
+    `,"tombstone":${isTombstone(record)},"control":${control},"aborted":${batch.isAborted}` +
+    (batch.transaction === undefined ? '' : `,"transaction":"${batch.transaction}"`) +
     (batch.isSnapshot === true ? ',"snapshot":true' : '') +
     (batch.isTruncated ? ',"truncated":true' : '') +
     (batch.hasWrongCrc ? ',"wrongCrc":true' : '') +
@@ -141,7 +129,8 @@ function toCsv(record: ListedRecord, { apiName, stream, n }: RecordOrigin): stri
   return [
     ...[batch.topic ?? batch.topicId, batch.partition, record.offset, formatTimestamp(record.timestamp) || null],
     ...[textOf(key), textOf(value), headersToJson(record), apiName, stream, n],
-    ...[key?.format, key?.framing?.id, value?.format, value?.framing?.id, listMarks(record).join(', ') || null],
+    ...[key?.format, key?.framing?.id, value?.format, value?.framing?.id, listExportedMarks(record).join(', ') || null],
+    batch.transaction,
   ]
     .map(toCell)
     .join()

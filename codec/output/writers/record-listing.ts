@@ -14,9 +14,6 @@ import {
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { LookAhead } from '../../sources/look-ahead.ts'
 
-/** How much of a pipe waits for the end of a transaction. */
-const MAX_HELD_BYTES = 32 << 20
-
 interface RecordListingOptions extends Pick<RecordReaderOptions, 'showSecrets' | 'decompressors'> {
   readonly filter: Filter
   readonly lookAhead: LookAhead | undefined
@@ -31,24 +28,24 @@ export class RecordListing {
   readonly #filter: Filter
   readonly #origins: RecordOrigins
   readonly #unnamedIds = new Set<string>()
-  readonly #maxHeldBytes: number
+  readonly #canLookAhead: boolean
   /** Undefined once it was used. */
   #lookAhead: LookAhead | undefined
 
   constructor(list: FrameList, { filter, lookAhead, ...options }: RecordListingOptions) {
     this.reader = new RecordReader({ ...options, topics: topicIndexOf(list) })
-    this.scan = new RecordScan(list, this.reader, filter.terms.length > 0)
+    this.scan = new RecordScan(list, this.reader, filter, this.notes)
     this.#filter = filter
     this.#origins = new RecordOrigins(list)
     this.#lookAhead = lookAhead
-    this.#maxHeldBytes = lookAhead ? 0 : MAX_HELD_BYTES
+    this.#canLookAhead = lookAhead !== undefined
   }
 
   /** Removes the exchanges whose records can be listed now. At the end of the input, those are all. */
   async drain(isEnd: boolean): Promise<RecordExchange[]> {
     const { reader, scan } = this
     if (isEnd) scan.end()
-    const exchanges = scan.drain(isEnd ? 0 : this.#maxHeldBytes)
+    const exchanges = scan.drain(isEnd || this.#canLookAhead)
     const lookAhead = this.#lookAhead
     if (lookAhead && this.#dependsOnLaterFrames(exchanges)) {
       this.#lookAhead = undefined
@@ -88,9 +85,6 @@ export class RecordListing {
 
   #dependsOnLaterFrames(exchanges: readonly RecordExchange[]): boolean {
     const { reader } = this
-    return (
-      reader.topics.unnamed.size > 0 ||
-      exchanges.some(({ frames }) => frames.some((frame) => reader.hasOpenTransaction(frame)))
-    )
+    return reader.topics.unnamed.size > 0 || exchanges.some(({ frames }) => reader.findUndecided(frames) !== undefined)
   }
 }

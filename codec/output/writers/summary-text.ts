@@ -196,7 +196,7 @@ function partitionGrid({ partitions, findings, coverage }: Summary): Grid {
   const figure = (value: number | null | undefined): string => (typeof value === 'number' ? formatRounded(value) : '–')
   const rows = used
     .filter((one) => shown.has(one))
-    .flatMap(({ topic, partition, leader, produced, fetched, share, logEndOffset, consumers }) => {
+    .flatMap(({ cluster, topic, partition, leader, produced, fetched, share, logEndOffset, consumers }) => {
       const own = [
         figure(isCounted ? produced : null),
         figure(isCounted ? fetched : null),
@@ -206,7 +206,7 @@ function partitionGrid({ partitions, findings, coverage }: Summary): Grid {
       return Array.from({ length: Math.max(1, Math.min(consumers.length, MAX_ROWS)) }, (_, i) => {
         const { client, group, position, committed, lag } = consumers[i] ?? {}
         return [
-          i === 0 ? `${topic}-${partition}` : '',
+          i > 0 ? '' : `${topic}-${partition}${cluster === undefined ? '' : ` (cluster ${cluster})`}`,
           i > 0 ? '' : leader === null ? '–' : `Broker ${leader}`,
           [client, group && group !== client && `(${group})`].filter(Boolean).join(' ') || '–',
           ...(i === 0 ? own : ['', '', '', '']),

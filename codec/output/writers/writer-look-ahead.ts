@@ -1,4 +1,4 @@
-/** Gives a conversation writer what only later frames say, if its input can be read twice: closes and topic names. */
+/** Gives a conversation writer what only later frames say, if its input can be read twice: closes, topic names and ends of transactions. */
 import { type TopicIndex, topicIndexOf } from '../../analysis/facts/topic-index.ts'
 import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import type { LookAhead } from '../../sources/look-ahead.ts'
@@ -20,13 +20,17 @@ export class WriterLookAhead {
   /** Call it before the first frame. A connection can close long after its last frame, whose JSON line says so. */
   async findCloses(): Promise<void> {
     if (!this.#lookAhead || this.#writer.format !== 'jsonl') return
-    const { list, isWhole } = await this.#lookAhead({ topics: this.#topics, onlyCaptures: true })
+    const { list, isWhole } = await this.#lookAhead({
+      topics: this.#topics,
+      onFrame: this.#writer.learnEndings,
+      onlyCaptures: true,
+    })
     const last = new Map<Connection, number>()
     for (let index = 0; index < list.length; index++) last.set(list.connections[list.connection(index)]!, index)
     this.#lastFrames = new Map(
       [...last].flatMap(([connection, index]) => (connection.closed ? [[index, connection] as const] : [])),
     )
-    if (isWhole) this.#writer.resume()
+    if (isWhole) this.#writer.resumeWithEndings()
   }
 
   /** Call it when the writer has taken a frame. */
@@ -38,7 +42,7 @@ export class WriterLookAhead {
   /** Call it between chunks. */
   readonly findNames = async (): Promise<void> => {
     if (!this.#writer.isWaiting) return
-    await this.#lookAhead?.({ topics: this.#topics })
-    this.#writer.resume()
+    await this.#lookAhead?.({ topics: this.#topics, onFrame: this.#writer.learnEndings })
+    this.#writer.resumeWithEndings()
   }
 }

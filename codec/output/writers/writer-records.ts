@@ -10,12 +10,8 @@ import {
   describeUnnamedTopics,
   RecordNotes,
 } from '../../analysis/filter/record-notes.ts'
-import {
-  type RecordFrame,
-  RecordReader,
-  type RecordReaderOptions,
-  toRecordFrame,
-} from '../../analysis/records/record-reader.ts'
+import { type RecordFrame, toRecordFrame } from '../../analysis/records/record-frame.ts'
+import { RecordReader, type RecordReaderOptions } from '../../analysis/records/record-reader.ts'
 import { searchRecords } from '../../analysis/filter/record-terms.ts'
 import { recordToText } from './record-lines.ts'
 
@@ -29,6 +25,11 @@ interface Frame {
 interface NoteAdvice {
   readonly schemas: string | undefined
   readonly topics: string | undefined
+}
+
+interface RecordSearch {
+  readonly someRecord: NonNullable<Exchange['someRecord']>
+  isUsed: boolean
 }
 
 export class WriterRecords {
@@ -45,22 +46,35 @@ export class WriterRecords {
     this.#saved = new FactReader(list, new TopicIndex())
   }
 
+  /** Learns how transactions end. */
+  learn(frame: Frame): void {
+    this.reader.learn(this.toRecordFrame(frame))
+  }
+
   learnSaved(frame: Frame): void {
-    this.#saved.learn(this.#toRecordFrame(frame))
+    this.#saved.learn(this.toRecordFrame(frame))
   }
 
   learnPrefixes(frames: readonly Frame[]): void {
-    for (const frame of frames) this.reader.learnPrefixes(this.#toRecordFrame(frame))
+    for (const frame of frames) this.reader.learnPrefixes(this.toRecordFrame(frame))
   }
 
-  search(frames: readonly Frame[]): Exchange['someRecord'] {
-    return searchRecords(this.reader, () => frames.map(this.#toRecordFrame), this.notes)
+  search(frames: readonly Frame[]): RecordSearch {
+    const someRecord = searchRecords(this.reader, () => frames.map(this.toRecordFrame), this.notes)
+    const search: RecordSearch = {
+      isUsed: false,
+      someRecord: (test, decodes) => {
+        search.isUsed = true
+        return someRecord(test, decodes)
+      },
+    }
+    return search
   }
 
   /** An indented line for each record. With `isSearched`, the filter has already counted their problems. */
   format(frames: readonly Frame[], isSearched: boolean): string {
     const notes = isSearched ? undefined : this.notes
-    return Array.from(this.reader.read(frames.map(this.#toRecordFrame), notes?.addFault), (record) => {
+    return Array.from(this.reader.read(frames.map(this.toRecordFrame), notes?.addFault), (record) => {
       if (record.key?.match === 'fits') notes?.addFault('guessed-schema')
       if (record.value?.match === 'fits') notes?.addFault('guessed-schema')
       return `    ${recordToText(record)}\n`
@@ -77,5 +91,5 @@ export class WriterRecords {
     ]
   }
 
-  readonly #toRecordFrame = ({ index, bytes, gaps }: Frame): RecordFrame => toRecordFrame(this.list, index, bytes, gaps)
+  readonly toRecordFrame = ({ index, bytes, gaps }: Frame): RecordFrame => toRecordFrame(this.list, index, bytes, gaps)
 }

@@ -23,6 +23,7 @@ import { isWholeFrame, openDocument } from '../../../features/share/open-exchang
 import { usePageCommands } from '../../../routing/page-commands.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { revealRecord } from '../../../viewer/values/reveal-record.ts'
+import { OpenedTransaction } from './opened-transaction.tsx'
 import type { ReadExchange } from '../../../workers/conversation/types.ts'
 import { useDocumentOf } from '../frame-documents.ts'
 import { FramesPane } from '../frames-pane.tsx'
@@ -207,6 +208,7 @@ function ExchangeHead({ exchange, storesEdits, shown, current, onBack, heading }
           </p>
         )}
       </div>
+      {!heading && !isEdited && <OpenedTransaction exchange={exchange.frame} document={document} />}
       <span className="exchange-steps">
         <IconButton icon="up" label={`Previous ${noun} (K)`} onClick={() => conversation.step(-1)} />
         <IconButton icon="down" label={`Next ${noun} (J)`} onClick={() => conversation.step(1)} />

@@ -2,7 +2,7 @@
 import { createContext, type CSSProperties, memo, useCallback, useContext, useState } from 'react'
 import {
   formatCount,
-  formatId,
+  type Long,
   formatSize,
   formatTimestamp,
   type OffsetRange,
@@ -132,8 +132,7 @@ export function LogStrip({
   )
 }
 
-const formatKnown = (value: number | undefined): string =>
-  value === undefined ? '' : value < 0 ? '–' : formatId(value)
+const formatKnown = (value: Long | undefined): string => (value === undefined ? '' : value < 0 ? '–' : String(value))
 
 const BatchRow = memo(function BatchRow({ row, index, count, top, isSelected, onOpen }: RowProps) {
   const conversation = useConversation()

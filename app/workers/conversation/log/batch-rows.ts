@@ -5,6 +5,7 @@ import {
   controlTypeOf,
   type ListedRecord,
   loadCodecs,
+  type Long,
   type StoredConversation,
   toRecordFrame,
 } from '../../../../codec/index.ts'
@@ -25,7 +26,7 @@ export interface BatchSummary {
   /** Of the first record: in quotation marks if it is text, and empty if there is none. */
   readonly value: string
   /** These three are -1 if the batch has none. */
-  readonly producerId: number
+  readonly producerId: Long
   readonly producerEpoch: number
   readonly sequence: number
   readonly compression: string

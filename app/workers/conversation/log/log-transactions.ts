@@ -1,5 +1,12 @@
 /** How the transactions of one partition's files end, as its offset strip shows it, for looking up by offset. */
-import { type BatchIndex, type FrameList, LogRuns, RUN_KINDS, type RunKind } from '../../../../codec/index.ts'
+import {
+  type BatchIndex,
+  type FrameList,
+  LogRuns,
+  type Long,
+  RUN_KINDS,
+  type RunKind,
+} from '../../../../codec/index.ts'
 
 /** A batch of a transaction, or a marker. */
 export interface TransactionPart {
@@ -8,7 +15,7 @@ export interface TransactionPart {
   readonly offsets: readonly number[]
 }
 
-/** The filters `is:marker`, `is:aborted` and `is:open`. */
+/** What the page of a log counts. */
 export type BatchState = 'marker' | 'aborted' | 'open'
 
 export const BATCH_STATES: Readonly<Partial<Record<RunKind, BatchState>>> = {
@@ -40,12 +47,12 @@ export class LogTransactions {
     })
     this.range = [runs.firsts[runs.from]!, runs.firsts[runs.to]!]
     /** By producer id. All batches of a transaction share `marker`, which is filled when the marker comes. */
-    const pending = new Map<number, { readonly first: number; last: number; readonly marker: number[] }>()
+    const pending = new Map<Long, { readonly first: number; last: number; readonly marker: number[] }>()
     for (let run = runs.from; run < runs.to; run++) {
       const kind = RUN_KINDS[runs.kinds[run]!]!
       const first = runs.firsts[run]!
       if (kind === 'control' || kind === 'removed' || kind === 'unseen') continue
-      const producerId = runs.column(run, 'producerId')
+      const producerId = runs.producerIdOf(run)
       if (kind === 'commit' || kind === 'abort') {
         const ended = pending.get(producerId)
         pending.delete(producerId)

@@ -173,8 +173,8 @@ export class StoredLog {
     if (!isFilterKey(key) && value !== '')
       return `There is no filter "${key}:"; there are offset:, key:, value:, header:, is:, log:, topic:, partition:.`
     if (key !== 'is' || value === 'failed' || value === 'no-response' || value === 'malformed') return undefined
-    if (!Object.values<string>(BATCH_STATES).includes(value))
-      return `There is no filter "is:${value}"; there are is:marker, is:aborted and is:open.`
+    if (value !== 'marker' && value !== 'open')
+      return `There is no filter "is:${value}"; there are is:marker, is:open, is:aborted, is:committed and is:tombstone.`
     return { needs: 'facts', matches: ({ request }) => this.#stateOf(request) === value }
   }
 

@@ -1,6 +1,6 @@
 /** A consumer's position follows the log. These fall behind, or wait behind a transaction. */
 import { maxBy, sumOf, unique } from '../../../bytes/lists.ts'
-import { formatCount, formatDuration, formatId, formatNames, formatNumber } from '../../../bytes/quantities.ts'
+import { formatCount, formatDuration, formatNames, formatNumber } from '../../../bytes/quantities.ts'
 import type { ClusterModel } from '../../model/model.ts'
 import { fieldPath } from '../../model/observed.ts'
 import { type Partition } from '../../model/partitions.ts'
@@ -295,7 +295,7 @@ function describeOpenInFiles(logs: readonly Partition[]): RuleResult {
   const further = logs.filter((one) => one !== longest).map((one) => one.name)
   const elsewhere =
     further.length > 0
-      ? ` Producer ${formatId(producerId)} also has an open transaction in ${formatSeveral(further, 'other log')}.`
+      ? ` Producer ${producerId} also has an open transaction in ${formatSeveral(further, 'other log')}.`
       : ''
   const others =
     open.length > 1
@@ -306,7 +306,7 @@ function describeOpenInFiles(logs: readonly Partition[]): RuleResult {
     outcome: 'open',
     client: '',
     subject: { kind: 'partition', name },
-    what: `A transaction of producer ${formatId(producerId)} is open at the end of these files: it began at offset ${firstOffset} of ${name}${length >= NOTABLE_TRANSACTION_MICROS ? `, ${formatDuration(length)} before the last batch` : ''}, and holds back ${formatCount(scannedOffset - firstOffset, 'offset')}.${others}${elsewhere}`,
+    what: `A transaction of producer ${producerId} is open at the end of these files: it began at offset ${firstOffset} of ${name}${length >= NOTABLE_TRANSACTION_MICROS ? `, ${formatDuration(length)} before the last batch` : ''}, and holds back ${formatCount(scannedOffset - firstOffset, 'offset')}.${others}${elsewhere}`,
     // A transaction has one epoch.
     alike: { kind: `producer ${producerId}`, origin: producerEpoch, maxGap: Infinity },
     advice:

@@ -6,9 +6,10 @@ import { countDeclared } from '../../facts/frame-facts.ts'
 import type { ClusterModel } from '../../model/model.ts'
 import { fieldPath, type FieldRef } from '../../model/observed.ts'
 import type { Session } from '../../model/parties.ts'
-import { keptAllOn, type Sight } from '../../model/sight.ts'
+import { type Sight } from '../../model/sight.ts'
 import type { Truncation } from '../../model/truncations.ts'
 import { isDeduplicated, isOutcomeUnknown, type Resend, type Write } from '../../model/writes.ts'
+import { isRefusedByClose } from '../../outcome.ts'
 import { hasCode } from '../codes.ts'
 import { closeOf, endsOf, inFrame, step } from '../evidence.ts'
 import type { FindingVerdict, RuleResult, ScopedFinding } from '../finding.ts'
@@ -16,16 +17,12 @@ import { allClients, EFFECT_MARGIN_MICROS, type FindingRule, isWithinMargin, typ
 import { adviseFor, adviseIdempotence, adviseToAwaitAll } from './settings.ts'
 
 const ACKS_ALL = -1
-/** A later close is an idle timeout or a restart. */
-const MAX_CLOSE_DELAY_MICROS = 10e6
 
 export const acks0ConnectionClosed: FindingRule = (context) => ({
   close(session, time) {
     const { list, markLost, report } = context
     const index = session.unconfirmed
-    if (index < list.first || time - list.time(index) > MAX_CLOSE_DELAY_MICROS) return false
-    // The response to a later request would confirm it.
-    if (!keptAllOn(session, list.time(index), time, (apiKey) => apiKey !== API.Produce)) return false
+    if (!isRefusedByClose(list, index, time)) return false
     markLost(index)
     return report({ session, index }, '', () => ({
       path: 'body.Acks',

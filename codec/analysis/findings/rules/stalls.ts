@@ -71,9 +71,10 @@ function listOwned(model: ClusterModel, group: Group, member: GroupMember, reade
   const isSettled = group.protocol === 'consumer' || (group.protocol === 'classic' && group.state.value === 'Stable')
   if (!isSettled || !member.session || member.departure || member.status.value !== 'member') return []
   const assigned = member.assignment.value
+  const cluster = model.partitions.clusters.of(member.session.connection)
   if (assigned)
     return assigned.flatMap(({ topic, partitions }) =>
-      partitions.flatMap((index) => model.partitions.named(topic, index) ?? []),
+      partitions.flatMap((index) => model.partitions.named(topic, index, cluster) ?? []),
     )
   // It joined before the capture, and owns what it has fetched since its epoch was first confirmed.
   if (member.lastJoin !== undefined || member.session.party.group !== group.name) return []

@@ -12,13 +12,13 @@ interface PartitionLogProps extends PartitionRef, Pick<OffsetStripViewProps, 'se
   readonly minCellWidth?: number
 }
 
-export function PartitionLog({ topic, partition, onShow, minCellWidth, ...marks }: PartitionLogProps) {
+export function PartitionLog({ topic, partition, cluster, onShow, minCellWidth, ...marks }: PartitionLogProps) {
   const conversation = useConversation()
   const root = useRef<HTMLDivElement>(null)
   const maxCells = useMaxCells(root, minCellWidth)
   const [range, onRange] = useOpenedFold(`${partition} ${topic}`)
-  const strip = useStateQuery(JSON.stringify([topic, partition, maxCells, range]), () =>
-    conversation.offsetStrip({ topic, partition }, { maxCells, range }),
+  const strip = useStateQuery(JSON.stringify([topic, partition, cluster, maxCells, range]), () =>
+    conversation.offsetStrip({ topic, partition, cluster }, { maxCells, range }),
   )
   return (
     <div ref={root} className="partition-log">

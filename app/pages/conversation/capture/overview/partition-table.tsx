@@ -85,12 +85,13 @@ export function PartitionTable({ partitions, isCounted, onShow }: PartitionTable
             {sortable('lag', 'Unfetched', 'How far the consumer is behind the end of the log')}
           </tr>
         </thead>
-        {shown.map(({ topic, partition, leader, produced, fetched, share, logEndOffset, consumers }) => {
+        {shown.map(({ cluster, topic, partition, leader, produced, fetched, share, logEndOffset, consumers }) => {
           const name = `${topic}-${partition}`
-          const isOpen = name === opened
+          const key = `${partition} ${topic} ${cluster ?? ''}`
+          const isOpen = key === opened
           const rowSpan = Math.max(1, consumers.length)
           return (
-            <tbody key={`${partition} ${topic}`}>
+            <tbody key={key}>
               {(consumers.length > 0 ? consumers : [NO_CONSUMER]).map(
                 ({ client, group, position, committed, lag }, i) => (
                   <tr key={i}>
@@ -101,10 +102,11 @@ export function PartitionTable({ partitions, isCounted, onShow }: PartitionTable
                             translate="no"
                             type="button"
                             aria-expanded={isOpen}
-                            onClick={() => open(isOpen ? '' : name)}
+                            onClick={() => open(isOpen ? '' : key)}
                           >
                             <Twist /> {visibleText(name)}
                           </button>
+                          {cluster !== undefined && <small translate="no"> cluster {visibleText(cluster)}</small>}
                         </th>
                         <td rowSpan={rowSpan} className="is-text">
                           {leader === null ? '–' : `Broker ${leader}`}
@@ -138,7 +140,7 @@ export function PartitionTable({ partitions, isCounted, onShow }: PartitionTable
                   <td colSpan={10} className="is-text partition-strip">
                     <div>
                       <Suspense>
-                        <PartitionLog topic={topic} partition={partition} onShow={onShow} />
+                        <PartitionLog topic={topic} partition={partition} cluster={cluster} onShow={onShow} />
                       </Suspense>
                       <p>
                         <button type="button" onClick={() => narrow(`topic=${quoteFilterValue(topic)}`)}>

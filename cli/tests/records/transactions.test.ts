@@ -1,0 +1,183 @@
+/** Only the broker decides a transaction, and an outcome that the input does not show is called unknown. */
+import { readFileSync } from 'node:fs'
+import { Readable } from 'node:stream'
+import { describe, expect, it } from 'vitest'
+import { concat } from '../../../codec/bytes/byte-arrays.ts'
+import { encodeRecords, ERROR } from '../../../codec/index.ts'
+import { readRecords } from '../../../codec/public/read-capture.ts'
+import { type Body, Scene, toCapture } from '../../../codec/testdata/scene.ts'
+import { batchOf, fetch, type Link, produce, produced, times } from '../../../codec/testdata/scene-steps.ts'
+import { runWith } from '../../testing/fake-io.ts'
+
+const PRODUCER = { producerId: 7n, producerEpoch: 0 }
+const TIMEOUT = readFileSync('codec/testdata/captures/transactions/timeout.pcap.gz')
+
+const dataAt = (offset: number, more: Body = {}): Promise<Uint8Array> =>
+  batchOf(1, { ...PRODUCER, attributes: 0x10, baseOffset: BigInt(offset), baseSequence: offset, ...more })
+const markerAt = (offset: number, isCommit: boolean, more: Body = {}): Promise<Uint8Array> => {
+  const record = { key: Uint8Array.of(0, 0, 0, Number(isCommit)), value: new Uint8Array(6) }
+  return encodeRecords([{ ...PRODUCER, attributes: 0x30, baseOffset: BigInt(offset), records: [record], ...more }])
+}
+const first = await dataAt(0)
+
+const write = (link: Link, records = first, offset = 0, errorCode = 0): number =>
+  link.call(1, 'Produce v9', { transactionalId: 't', ...produce(records) }, produced(offset, errorCode))
+const endTxn = (link: Link, committed: boolean, errorCode = 0, producerEpoch = 0): number =>
+  link.call(2, 'EndTxn v3', { transactionalId: 't', ...PRODUCER, producerEpoch, committed }, { errorCode })
+const init = (link: Link, more: Body = {}): number =>
+  link.call(3, 'InitProducerId v6', { transactionalId: 't' }, { ...PRODUCER, producerEpoch: 1, ...more })
+const read = (link: Link, batches: Uint8Array[], isolationLevel = 0, more: Body = {}): void =>
+  fetch(link, 4, 0, 1000, { records: concat(batches), ...more }, { isolationLevel })
+
+/** Of all records but markers. A file and a pipe have to agree. */
+async function outcomesOf(play: (link: Link, scene: Scene) => unknown): Promise<(string | undefined)[]> {
+  const scene = new Scene()
+  await play(scene.connect(), scene)
+  const capture = toCapture(scene)
+  const [inFile, inPipe] = [[], []] as [(string | undefined)[], (string | undefined)[]]
+  for await (const { control, transaction } of readRecords(capture)) if (control === null) inFile.push(transaction)
+  const chunks = times(Math.ceil(capture.length / 99)).map((i) => capture.slice(99 * i, 99 * i + 99))
+  for await (const { control, transaction } of readRecords(Readable.from(chunks)))
+    if (control === null) inPipe.push(transaction)
+  expect(inPipe).toEqual(inFile)
+  return inFile
+}
+
+describe('a produced record', () => {
+  const FENCED = ERROR.INVALID_PRODUCER_EPOCH
+  const unanswered = (scene: Scene) => scene.connect().send(2, 'EndTxn v3', { ...PRODUCER, committed: true })
+  it.each<[string, string, (link: Link, scene: Scene) => unknown]>([
+    ['unknown', 'without an end', () => undefined],
+    ['committed', 'after an accepted commit', (link) => endTxn(link, true)],
+    ['aborted', 'after an accepted abort', (link) => endTxn(link, false)],
+    ['unknown', 'after a refused commit', (link) => endTxn(link, true, FENCED)],
+    ['unknown', 'after a refused abort', (link) => endTxn(link, false, FENCED)],
+    ['unknown', 'after a commit without a response', (_, scene) => unanswered(scene)],
+    ['committed', 'after a retry', (link) => [endTxn(link, true, ERROR.CONCURRENT_TRANSACTIONS), endTxn(link, true)]],
+    ['aborted', 'after a refused commit and an abort', (link) => [endTxn(link, true, FENCED), endTxn(link, false)]],
+    ['unknown', 'if that commit had no response', (link, scene) => [unanswered(scene), endTxn(link, false)]],
+    ['aborted', 'after a new epoch', (link) => init(link)],
+    ['unknown', 'after a refused new epoch', (link) => init(link, { errorCode: ERROR.CONCURRENT_TRANSACTIONS })],
+    ['unknown', 'after a new epoch that keeps it open', (link) => init(link, { ongoingTxnProducerId: 7n })],
+    ['unknown', 'after a refused commit and a new epoch', (link) => [endTxn(link, true, FENCED), init(link)]],
+    ['unknown', 'after the commit of a later epoch', (link) => endTxn(link, true, 0, 1)],
+    [
+      'aborted',
+      'by the list of a Fetch that lacks it',
+      (link) =>
+        read(link, [], 1, { records: first.slice(0, 9), abortedTransactions: [{ producerId: 7n, firstOffset: 0n }] }),
+    ],
+    ['committed', 'by the marker behind it', async (link) => read(link, [await markerAt(1, true)])],
+    ['unknown', 'if offsets before a marker were not seen', async (link) => read(link, [await markerAt(5, true)])],
+  ])('is %s %s', async (outcome, _, end) => {
+    expect(await outcomesOf((link, scene) => (write(link), end(link, scene)))).toEqual([outcome])
+  })
+
+  it('has no transaction if it is plain or rejected', async () => {
+    const plain = await batchOf(1, PRODUCER)
+    const play = (link: Link) => [write(link, plain), write(link, first, -1, FENCED), endTxn(link, true)]
+    expect(await outcomesOf(play)).toEqual([undefined, undefined])
+  })
+
+  it.each([1, 3, 500])('has the outcome of its own among %i transactions, also where it is fetched', async (count) => {
+    const batches = await Promise.all(times(count).map((i) => dataAt(i)))
+    const expected = times(count).map((i) => (i % 3 === 0 ? 'aborted' : 'committed'))
+    const outcomes = await outcomesOf((link) => {
+      for (const i of times(count)) {
+        write(link, batches[i], i)
+        endTxn(link, i % 3 !== 0)
+      }
+      read(link, batches)
+    })
+    expect(outcomes).toEqual([...expected, ...expected])
+  })
+
+  it('finds its marker under a topic id that is named later', async () => {
+    const topicId = 'AAAAAAAAAAAAAAAAAAAABQ'
+    const records = await markerAt(1, false)
+    const outcomes = await outcomesOf((link) => {
+      write(link)
+      link.call(5, 'Fetch v13', {}, { responses: [{ topicId, partitions: [{ records }] }] })
+      link.call(6, 'Metadata v12', {}, { topics: [{ name: 'a', topicId }] })
+    })
+    expect(outcomes).toEqual(['aborted'])
+  })
+
+  it('is not decided by the same producer id in another cluster', async () => {
+    const outcomes = await outcomesOf((east, scene) => {
+      const west = scene.connect('shop', 2)
+      east.call(0, 'Metadata v12', {}, { clusterId: 'east' })
+      west.call(0, 'Metadata v12', {}, { clusterId: 'west' })
+      for (const link of [east, west]) write(link)
+      endTxn(west, false)
+    })
+    expect(outcomes).toEqual(['unknown', 'aborted'])
+  })
+
+  it('is not decided by a later EndTxn if a filter has left out its own', async () => {
+    const scene = new Scene()
+    const link = scene.connect()
+    for (const committed of [true, false]) {
+      write(link)
+      endTxn(link, committed)
+    }
+    const saved = await runWith(['frames', '-f', 'pcapng', '--filter=-Committed=true'], toCapture(scene))
+    expect((await runWith(['records'], saved.bytes)).out.split('\n')[0]).toContain('[end not seen]')
+  })
+})
+
+describe('a fetched record', () => {
+  it('is committed without a marker only under read_committed', async () => {
+    expect(await outcomesOf((link) => read(link, [first], 1, { abortedTransactions: [] }))).toEqual(['committed'])
+    expect(await outcomesOf((link) => read(link, [first], 0, { abortedTransactions: [] }))).toEqual(['unknown'])
+  })
+
+  it('is aborted from the listed offset up to the next marker', async () => {
+    const batches = [first, await markerAt(1, true), await dataAt(2), await markerAt(3, false), await dataAt(4)]
+    const abortedTransactions = [{ producerId: 7n, firstOffset: 2n }]
+    const outcomes = await outcomesOf((link) => read(link, batches, 1, { abortedTransactions }))
+    expect(outcomes).toEqual(['committed', 'aborted', 'committed'])
+  })
+
+  it('is not ended by a producer whose id is the same as a double', async () => {
+    const [own, other] = [{ producerId: 2n ** 62n + 1n }, { producerId: 2n ** 62n }]
+    const segment = concat([await dataAt(0, own), await dataAt(1, other), await markerAt(2, true, other)])
+    expect((await runWith(['records'], segment)).out).toMatch(/offset=0 .*\[end not seen\]\n.*\[committed\]\n/)
+    expect((await runWith(['summary'], segment)).out).toContain('A transaction of producer 4611686018427387905 is open')
+  })
+})
+
+describe('a transaction that timed out', () => {
+  const keysOf = (out: string): string[] => [...new Set(out.match(/cust-\d+/g))].sort()
+
+  it('is aborted in every format, although the producer asked to commit', async () => {
+    const print = async (format: string) =>
+      (await runWith(['records', '--filter', 'Produce key:cust-15', '-f', format], TIMEOUT)).out
+    expect(await print('text')).toMatch(/\[aborted\]\n$/)
+    expect(JSON.parse(await print('jsonl'))).toMatchObject({ aborted: true, transaction: 'aborted' })
+    expect(await print('csv')).toMatch(/,marks,transaction\r\n.*,aborted,aborted\r\n$/)
+    const { out } = await runWith(['records', '--filter', 'aborted'], TIMEOUT)
+    expect(keysOf(out)).toEqual(times(5).map((i) => `cust-${15 + i}`))
+  })
+
+  it("has no outcome in the producer's traffic alone, and no finding says that it has", async () => {
+    const { bytes } = await runWith(['frames', '--filter', 'client=transfer-svc', '-f', 'pcapng'], TIMEOUT)
+    const { out } = await runWith(['records', '-f', 'csv'], bytes)
+    expect(out.match(/,,unknown\r\n/g)).toHaveLength(5)
+    expect(out.match(/,,committed\r\n/g)).toHaveLength(15)
+    const summary = (await runWith(['summary'], bytes)).out
+    expect(summary).toContain('timed out')
+    expect(summary).not.toContain('aborted')
+  })
+})
+
+it('says when a pipe could not wait for a marker', { tags: 'slow' }, async () => {
+  const large = { key: null, value: new Uint8Array(1 << 20) }
+  const filler = await Promise.all(
+    times(33).map((i) => encodeRecords([{ baseOffset: BigInt(i + 1), records: [large] }])),
+  )
+  const segment = concat([first, ...filler, await markerAt(34, false)])
+  const { out, notes } = await runWith(['records', '--filter', 'offset:0'], segment)
+  expect(out).toContain('[end not seen]')
+  expect(notes).toContain('1 frame was filtered or printed before its transaction had an outcome')
+})
