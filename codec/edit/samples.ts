@@ -49,6 +49,8 @@ const RECORD_VERSIONS: Readonly<Record<string, readonly [magic1: number, magic2:
   FetchResponse: [2, 4],
 }
 
+export const hasRecordFormats = (message: string): boolean => message in RECORD_VERSIONS
+
 /** The format of the records that a version of a message carries. */
 export function magicOf(message: string, version: number): 0 | 1 | 2 {
   const [magic1 = 0, magic2 = 0] = RECORD_VERSIONS[message] ?? []

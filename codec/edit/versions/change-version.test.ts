@@ -152,6 +152,10 @@ test('edited records name the headers that cannot return, and the others get the
   const up = change(encode(2, withRecords(batch('c', 1), topicData[0]!.partitionData[1]!.records)), 9, down)
   expect([down.dropped, up.dropped, up.givenUp]).toEqual([['record headers'], [], ['record headers']])
   expect(body(up)).toMatchObject({ topicData: [{ partitionData: [{}, { records: batch('b') }] }] })
+  // They also outlast a step that did not touch them.
+  const lower = change(encode(2, { ...(body(down) as StructValue), acks: 1 }), 1, down)
+  expect(change(encode(1, withRecords()), 3, lower).givenUp).toEqual([])
+  expect(change(encode(1, withRecords(new Uint8Array())), 3, lower).givenUp).toContain('record headers')
 })
 
 test.each<[string, Side, number, StructValue, number, string[]]>([

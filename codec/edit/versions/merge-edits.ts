@@ -13,15 +13,26 @@ export interface Merging {
   readonly notes?: { readonly filled: Set<string>; readonly edited: Set<string> }
   /** Receives the names of set-aside values that have no place any more. */
   readonly givenUp?: Set<string> | undefined
-  /** Called for each record set of `full`, whose hidden values only its format can tell. */
-  readonly onRecords: (full: Uint8Array, isEdited: boolean) => void
+  /** Called for a record set of `full` that has no place any more. Only its format tells what was set aside. */
+  readonly onLostRecords: (full: Uint8Array) => void
 }
 
 type Merger<T> = (full: T, shown: T, edited: T) => T
 
+/** `edited`, with the parts of `shown` wherever they are equal. A merge in each version can then skip those at once. */
+export function shareUnedited(shown: MemberValue, edited: MemberValue): MemberValue {
+  if (isSameValue(shown, edited)) return shown
+  if (isArrayValue(shown) && isArrayValue(edited)) return edited.map((one, i) => shareUnedited(shown[i], one) as Value)
+  if (!isStructValue(shown) || !isStructValue(edited)) return edited
+  return Object.fromEntries(
+    Object.entries(edited).map(([key, one]) => [key, shareUnedited(shown[key], one)]),
+  ) as StructValue
+}
+
 export function createMerger(struct: ResolvedStruct, merging: Merging): Merger<StructValue> {
   const fields = listFields(struct).map((field) => ({ key: field.key, merge: createFieldMerger(field, merging) }))
   return (full, shown, edited) => {
+    if (shown === edited && !merging.keepsFillings) return full
     // A stand-in is made from a field that this version lacks, so those stay.
     const merged: Record<string, MemberValue> = { ...edited }
     for (const { key, merge } of fields) merged[key] = merge(full[key], shown[key], edited[key])
@@ -52,7 +63,7 @@ function createFieldMerger(field: ResolvedField, merging: Merging): Merger<Membe
 function createPartMerger({ type }: ResolvedField, merging: Merging): Merger<MemberValue> | undefined {
   if (type.kind === 'records')
     return (full, shown, edited) => {
-      if (full instanceof Uint8Array) merging.onRecords(full, !isSameValue(shown, edited))
+      if (full instanceof Uint8Array && !isSameValue(shown, edited)) merging.onLostRecords(full)
       return undefined
     }
   if (type.kind === 'struct') {
@@ -98,7 +109,7 @@ export const NEW_ELEMENT = '[]'
 
 function giveUp(struct: ResolvedStruct, full: StructValue, shown: StructValue, merging: Merging): void {
   for (const { name, field, value, isImplied } of listLosses(struct, full, shown, '', NO_PATHS))
-    if (field?.type.kind === 'records' && value instanceof Uint8Array) merging.onRecords(value, true)
+    if (field?.type.kind === 'records' && value instanceof Uint8Array) merging.onLostRecords(value)
     else if (!isImplied) merging.givenUp?.add(name)
 }
 
