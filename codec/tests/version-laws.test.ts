@@ -151,7 +151,9 @@ class Walk {
     const witness = direct.map(({ id }) => this.own.get(id)).find((leaf) => leaf?.isFirst)
     const ids = new Set(shown.map(({ id }) => id))
     const isWithin = ({ owner, names }: Leaf): boolean =>
-      witness!.owner !== '' && owner.startsWith(witness!.owner) && names[0] === witness!.names[0]
+      witness!.owner !== '' &&
+      owner.startsWith(witness!.owner) &&
+      witness!.names.slice(0, -1).every((name, i) => names[i] === name)
     for (const leaf of witness ? this.own.values() : [])
       if (leaf.isFirst && leaf.isUnique && !ids.has(leaf.id) && isWithin(leaf)) this.orphans.add(leaf.id)
   }

@@ -137,7 +137,11 @@ const CONVERSIONS: readonly (readonly [message: string, since: number, Conversio
     'MetadataRequest',
     1,
     {
-      up: ({ topics }) => ({ topics: isSameValue(topics, []) ? null : topics }),
+      up({ topics }, notes) {
+        if (!isSameValue(topics, [])) return {}
+        notes.derived.set('Topics', 'the empty array of v0, which means all topics')
+        return { topics: null }
+      },
       down({ topics }, notes) {
         notes.loss = { path: 'body.Topics', name: '"no topics" (an empty Topics array means all)' }
         return { topics: topics ?? [] }
@@ -192,7 +196,11 @@ const CONVERSIONS: readonly (readonly [message: string, since: number, Conversio
     'JoinGroupResponse',
     7,
     {
-      up: ({ protocolName }) => (protocolName === '' ? { protocolName: null } : {}),
+      up({ protocolName }, notes) {
+        if (protocolName !== '') return {}
+        notes.derived.set('ProtocolName', 'the empty name, which means no protocol before v7')
+        return { protocolName: null }
+      },
       down: ({ protocolName }) => (protocolName === null ? { protocolName: '' } : {}),
     },
   ],
