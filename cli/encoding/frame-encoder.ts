@@ -1,5 +1,6 @@
 /** Encodes the documents of one input as the options say, and tells what it did not write as asked. */
 import { EncodeError, getApi } from '../../codec/index.ts'
+import { findApi } from '../process/arguments.ts'
 import { UsageError } from '../process/command.ts'
 import type { Io } from '../process/io.ts'
 import type { BodyDocument, Document, LoggedDocument } from './documents.ts'
@@ -41,21 +42,19 @@ export class FrameEncoder {
     return frame
   }
 
-  /** A body is taken for one of the wanted version. If it fits only its own, it is converted. */
+  /** A frame is converted from its own version, unless its body was edited to fit only the wanted one. */
   async #encodeBody(document: BodyDocument, label: string): Promise<Encoded> {
     const { options } = this
     const { apiKey, side, version } = document
-    try {
-      return encodeDocument(document, options)
-    } catch (error) {
-      const isFrame = apiKey !== undefined && side !== undefined && version !== undefined
-      if (!(error instanceof EncodeError) || !isFrame || (options.version ?? version) === version) throw error
-      const { bytes, isMasked } = encodeDocument(document, { version })
-      return {
-        ...(await rewriteFrame({ kind: 'logged', apiKey, side, version, bytes, leftOut: [] }, options, label)),
-        isMasked,
-      }
-    }
+    const isFrame = apiKey !== undefined && side !== undefined && version !== undefined
+    if (!isFrame || (options.version ?? version) === version) return encodeDocument(document, options)
+    const isOtherApi = options.api !== undefined && findApi(options.api).api.apiKey !== apiKey
+    const own = attemptEncoding(document, { version })
+    const edited = isOtherApi || own instanceof EncodeError ? attemptEncoding(document, options) : undefined
+    if (edited && !(edited instanceof EncodeError)) return edited
+    if (own instanceof EncodeError) throw own
+    const frame = { kind: 'logged', apiKey, side, version, bytes: own.bytes, leftOut: [] } as const
+    return { ...(await rewriteFrame(frame, options, label)), isMasked: own.isMasked }
   }
 
   #rewrite(document: LoggedDocument, label: string): Promise<Encoded> {
@@ -69,6 +68,15 @@ export class FrameEncoder {
   #noteOnce(text: string): void {
     if (!this.#noted.has(text)) this.note(text)
     this.#noted.add(text)
+  }
+}
+
+function attemptEncoding(document: BodyDocument, options: EncodeOptions): Encoded | EncodeError {
+  try {
+    return encodeDocument(document, options)
+  } catch (error) {
+    if (error instanceof EncodeError) return error
+    throw error
   }
 }
 

@@ -6,6 +6,7 @@ import {
   getApi,
   InputError,
   isBroken,
+  isVersionRefusal,
   type Layout,
   loadCodecs,
   responseSpec,
@@ -38,10 +39,11 @@ export async function rewriteFrame(document: LoggedDocument, options: EncodeOpti
   return { name, notes, bytes: toLayout({ ...frame, bytes }, options.layout, label) }
 }
 
-function decode({ bytes, side, apiKey, version, lacksSize }: LoggedDocument): Layout {
+function decode(frame: LoggedDocument): Layout {
+  const { bytes, side, apiKey, version, lacksSize } = frame
   const format = lacksSize === true ? 'header+body' : 'size+header+body'
   const isKnownResponse = side === 'response' && apiKey >= 0 && version >= 0
-  return decodeAs(bytes, { ...(isKnownResponse && responseSpec({ apiKey, version }, bytes)), side, format })
+  return decodeAs(bytes, { ...(isKnownResponse && responseSpec({ apiKey, version }, withSize(frame))), side, format })
 }
 
 export const isWellFormed = (frame: LoggedDocument): boolean =>
@@ -57,17 +59,19 @@ async function convert(
   if (!api || frame.version > api.versions.hi) throw refusal('its API or version is not known')
   checkVersion(api, version)
   if (frame.isIncomplete === true || !isWellFormed(frame)) throw refusal('it is incomplete or malformed')
-  const layout = decode(frame)
   // A broker refuses every version of ApiVersions in the same form.
-  if (layout.subject.version !== frame.version) return { frame, notes: [] }
+  const isRefusal = frame.side === 'response' && isVersionRefusal(frame.apiKey, withSize(frame))
+  if (isRefusal) return { frame, notes: [] }
   await loadCodecs()
-  const result = convertExactly(layout, version)
+  const result = convertExactly(decode(frame), version)
   const remedy = 'Edit the output of "wirescope decode --format json"'
   if ('lost' in result) throw refusal(`it would lose ${result.lost}. ${remedy}`)
   if ('unknown' in result) throw refusal(`it has no value for ${result.unknown}, which clients need. ${remedy}`)
   const notes = result.added.map(({ field, origin }) => {
-    const value = origin === undefined ? 'gets its default' : `is derived from ${origin}`
-    return `${api.name} ${frame.side} v${version} also has ${field.name}, which ${value}.`
+    const message = `${api.name} ${frame.side} v${version}`
+    return origin === undefined
+      ? `${message} also has ${field.name}, which gets its default.`
+      : `${field.name} in ${message} is derived from ${origin}.`
   })
   const bytes = result.bytes.subarray(frame.lacksSize === true ? SIZE_BYTES : 0)
   return { frame: { ...frame, bytes, version }, notes: [...new Set(notes)] }
@@ -95,7 +99,11 @@ function toLayout(frame: LoggedDocument, wanted: EncodeOptions['layout'], label:
     if (body < 0) throw new InputError(`${label} has no known header, so its body cannot be found.`)
     return bytes.subarray(layout.start(body))
   }
-  if (wanted === undefined || !lacksSize) return bytes
+  return wanted === undefined ? bytes : withSize(frame)
+}
+
+function withSize({ bytes, lacksSize = false }: LoggedDocument): Uint8Array {
+  if (!lacksSize) return bytes
   const sized = Buffer.concat([new Uint8Array(SIZE_BYTES), bytes])
   sized.writeInt32BE(bytes.length)
   return sized

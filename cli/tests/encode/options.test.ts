@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { encodeFrame, type Side, type StructValue } from '../../../codec/index.ts'
 import { runWith } from '../../testing/fake-io.ts'
 
 /** Heartbeat requests of client "a", and their responses. */
@@ -13,6 +14,15 @@ const list = async (command: string, ...frames: string[]): Promise<string> =>
   (await runWith([command, '-f', 'jsonl'], frames.join('\n'))).out
 const encode = (json: string, ...options: string[]) => runWith(['encode', ...options], json)
 
+const frameOf = (side: Side, apiKey: number, version: number, body: StructValue): string =>
+  Buffer.from(encodeFrame({ side, apiKey, version, body })).toString('hex')
+
+it('encode takes a body that was edited for another version as it is', async () => {
+  const frame = JSON.parse(await list('decode', V0)) as { body: object }
+  const edited = JSON.stringify({ ...frame, body: { ...frame.body, groupInstanceId: 'i' } })
+  expect((await encode(edited, '--version', '3')).out).toBe(`${STATIC_V3}\n`)
+})
+
 describe.each(['frames', 'decode'])('encode with the JSON of %s', (command) => {
   it('applies the options of the header, the side and the layout', async () => {
     const json = await list(command, V0, RESPONSE_V0)
@@ -25,6 +35,30 @@ describe.each(['frames', 'decode'])('encode with the JSON of %s', (command) => {
   it('converts in both directions', async () => {
     expect((await encode(await list(command, V0, RESPONSE_V0), '--version', '3')).out).toBe(`${V3}\n${RESPONSE_V3}\n`)
     expect((await encode(await list(command, V3, RESPONSE_V3), '--version', '0')).out).toBe(`${V0}\n${RESPONSE_V0}\n`)
+  })
+
+  it('keeps the meaning of a body that also fits the other version', async () => {
+    const all = await encode(await list(command, frameOf('request', 3, 0, { topics: [] })), '--version', '1')
+    expect(all.out).toBe(`${frameOf('request', 3, 1, { topics: null })}\n`)
+    expect(all.notes).toContain('Topics in Metadata request v1 is derived from the empty array')
+    const none = await encode(await list(command, frameOf('request', 3, 1, { topics: [] })), '--version', '0')
+    expect(none).toMatchObject({ status: 1, out: '' })
+
+    const partitions = [{ partitionIndex: 0, committedOffset: -1n, errorCode: 16 }]
+    const json = await list(
+      command,
+      frameOf('request', 9, 1, { groupId: 'g', topics: [{ name: 't', partitionIndexes: [0] }] }),
+      frameOf('response', 9, 1, { topics: [{ name: 't', partitions }] }),
+    )
+    const { out, notes } = await encode(json, '--version', '5', '--side', 'response')
+    expect(out).toBe(`${frameOf('response', 9, 5, { errorCode: 16 })}\n`)
+    expect(notes).toContain('ErrorCode in OffsetFetch response v5 is derived from the partitions, which it replaces.')
+  })
+
+  it.each(command === 'frames' ? [0, 2] : [0])('leaves the refusal of ApiVersions v%i in v0', async (version) => {
+    const refusal = frameOf('response', 18, 0, { errorCode: 35 })
+    const json = await list(command, frameOf('request', 18, version, {}), refusal)
+    expect((await encode(json, '--version', '3', '--side', 'response')).out).toBe(`${refusal}\n`)
   })
 
   it('refuses to lose a value, or to convert several APIs', async () => {
