@@ -235,6 +235,8 @@ test.describe('versions', () => {
     await frame.type('body.RequestData.header.apiVersion', '4')
     await frame.expectValues('body.RequestData.', { 'header.apiVersion': 4, 'body.Topics[0].Name': 'payments' })
     await frame.type('body.RequestData.header.apiKey', 'DeleteTopics')
+    await frame.expectValues('body.RequestData.', { 'header.apiKey': 20, 'body.TopicNames[0]': undefined })
+    await frame.row('body.RequestData.body.TopicNames').getByRole('button', { name: /^Add/ }).click()
     await frame.type('body.RequestData.body.TopicNames[0]', 'old')
     await frame.expectValues('body.RequestData.', { 'header.apiKey': 20, 'body.TopicNames[0]': 'old' })
   })

@@ -1,7 +1,8 @@
 /** A step to another version: the selection stays or goes to the successor, and rows say what the step did to them. */
 import { expect, type Page } from '@playwright/test'
 import { test } from '../support/shared-tab.ts'
-import { chooseVersion, openApi, row } from '../support/editor.ts'
+import { openExample } from '../support/built-frame.ts'
+import { choose, chooseVersion, more, openApi, row, showSide, valuesMenu } from '../support/editor.ts'
 
 const inspector = (page: Page) => page.getByRole('complementary', { name: 'Selected field' })
 
@@ -19,4 +20,57 @@ test('the selection stays, also where its bytes have moved', async ({ page }) =>
     await expect(page.locator('.mark.selected').first()).toBeInViewport()
     await expect(inspector(page).locator('.inspector-note')).toHaveCount(0)
   }
+})
+
+for (const [width, height] of [
+  [1366, 650],
+  [1280, 585],
+  [390, 800],
+] as const) {
+  test(`the editor and Compare show a loss without scrolling at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height })
+    const fetch = await openExample(page, 'Fetch', 11)
+    await fetch.type('body.RackId', 'east')
+    await fetch.stepTo(10)
+    await expectUncovered(page, 'The v10 request cannot carry RackId.')
+    await fetch.stepTo(11)
+    await more(page, 'Compare with', 'Another version')
+    await expect(page.getByRole('heading', { level: 1, name: 'Compare' })).toBeVisible()
+    await expectUncovered(page, 'The v10 request cannot carry RackId.')
+  })
+}
+
+async function expectUncovered(page: Page, text: string): Promise<void> {
+  const notice = page.getByRole('alert').getByText(text)
+  await expect(notice).toBeInViewport({ ratio: 1 })
+  const isOnTop = (element: Element): boolean => {
+    const { left, bottom } = element.getBoundingClientRect()
+    return document.elementFromPoint(left + 1, bottom - 2) === element
+  }
+  await expect.poll(() => notice.evaluate(isOnTop)).toBe(true)
+}
+
+test('a partition gets its own epoch back after another was removed', async ({ page }) => {
+  const partitions = 'body.Topics[0].Partitions'
+  const fetch = await openExample(page, 'Fetch', 11)
+  await fetch.type(`${partitions}[0].CurrentLeaderEpoch`, '111')
+  await fetch.menu(`${partitions}[0]`, 'Duplicate')
+  await fetch.type(`${partitions}[1].CurrentLeaderEpoch`, '222')
+  await fetch.stepTo(8)
+  await fetch.menu(`${partitions}[0]`, 'Remove')
+  await fetch.type(`${partitions}[0].FetchOffset`, '42')
+  await fetch.stepTo(13)
+  await fetch.stepTo(11)
+  await fetch.expectValues(partitions, { '[0].CurrentLeaderEpoch': 222, '[0].FetchOffset': 42n, '[1]': undefined })
+})
+
+test('Error is judged against its request', async ({ page }) => {
+  const create = await openExample(page, 'CreateTopics', 4)
+  await choose(page, valuesMenu(page), 'Error')
+  await expect(row(page, 'response', 'body.Topics[0].ErrorCode')).toBeVisible()
+  await showSide(page, 'request')
+  await create.type('body.Topics[0].Name', 'mine')
+  await showSide(page, 'response')
+  await expect(page.getByRole('main')).toContainText(/mine/)
+  await expect(page.getByText('Well-formed')).toHaveCount(0)
 })
