@@ -14,8 +14,10 @@ const remakes = new WeakMap<Uint8Array, Remake>()
 /** The version steps that led to these bytes, before any edits. */
 export const stepsOf = (bytes: Uint8Array): readonly VersionStep[] => stepsByBytes.get(bytes) ?? []
 
+export const noteSteps = (bytes: Uint8Array, steps: readonly VersionStep[]): void => void stepsByBytes.set(bytes, steps)
+
 /** Lets a frame that is new to the page owe nothing to the one that it replaces. */
-export const noteNewFrame = (bytes: Uint8Array): void => void stepsByBytes.set(bytes, stepsOf(bytes))
+export const noteNewFrame = (bytes: Uint8Array): void => noteSteps(bytes, stepsOf(bytes))
 
 /** Keeps what was set aside through an edit. */
 export function noteEdit(before: Uint8Array, after: Uint8Array): void {

@@ -12,6 +12,7 @@ import { useView, viewStore } from '../../ui/view-store.ts'
 import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import { findNotice } from './notice.ts'
 import { ExchangeProvider, useDerived, useExchange, useExchangeState, useVersion } from './exchange.ts'
+import { followForCompare } from './compare-handover.ts'
 import { followVersion } from './follow-version.ts'
 import { beginExchange, syncUrl } from './sync-url.ts'
 import { ExchangePane, useSides } from './pane.tsx'
@@ -45,6 +46,7 @@ export function ApiPage({ visit }: { readonly visit: Visit }) {
   // Apply the URL before the first paint, so that a link never shows other bytes first.
   useLayoutEffect(() => syncUrl(exchange, visit), [exchange, visit])
   useLayoutEffect(() => followVersion(exchange), [exchange])
+  useEffect(() => followForCompare(exchange), [exchange])
   useEffect(() => {
     const { attempt } = visit.handover
     if (attempt) setAttempt(exchange.request, attempt)

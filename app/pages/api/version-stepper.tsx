@@ -1,10 +1,9 @@
 /** The version stepper with its menu, and the note below it that says what the version changed. */
 import type { KeyboardEvent } from 'react'
-import { decodeAs, formatRange, type ApiInfo } from '../../../codec/index.ts'
+import { formatRange, type ApiInfo } from '../../../codec/index.ts'
 import { useBroker } from '../../document/broker-store.ts'
 import { sourceWithNames } from '../../document/topic-names.ts'
 import { compareVersions } from '../../features/compare/compare-menu.tsx'
-import { convertFrame, noteRemake } from '../../features/compare/convert-frame.ts'
 import { isWholeFrame } from '../../features/share/open-exchange.ts'
 import { IconButton } from '../../ui/button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
@@ -46,19 +45,9 @@ function useBrokerRange({ apiKey }: ApiInfo) {
   )
 }
 
-/** Lets Compare make an untouched Error anew, for the request in each version. */
-function handOverError({ store, request, response }: EditorExchange): void {
-  const [asked, { fail }] = [request.source(), store.getState().error!]
-  noteRemake(response.store.getState().bytes, (version) => {
-    const converted = isWholeFrame(asked) ? convertFrame(asked, version) : undefined
-    return converted && fail(decodeAs(converted.bytes, converted.spec))
-  })
-}
-
 function compare(exchange: EditorExchange): void {
   const { shownSide } = exchange.store.getState()
   const frame = sourceWithNames(exchange[shownSide])
-  if (exchange.isError()) handOverError(exchange)
   if (isWholeFrame(frame))
     compareVersions(frame, exchange[shownSide === 'request' ? 'response' : 'request'].store.getState())
   else say('Only a whole frame can be converted to another version')

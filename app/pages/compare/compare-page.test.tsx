@@ -130,6 +130,18 @@ test('what a conversion set aside returns after an edit', async () => {
   expect(b.source().bytes).toEqual(frameOf('new'))
 })
 
+test('what the editor set aside returns here too', async () => {
+  await PAGES.compare.preload?.()
+  const user = await renderApp('api/Heartbeat/?v=3&values=example')
+  await type(user, 'request', 'body.GroupInstanceId', 'mine')
+  await user.click(screen.getByRole('button', { name: /^Previous version/ }))
+  await type(user, 'request', 'body.GroupId', 'other')
+  await user.click(find('.version-changes button'))
+  await screen.findByRole('group', { name: 'Side' })
+  await convertB(user, 'v3')
+  expect(bytesOfB().replace(/\s/g, '')).toMatch(/00046d696e65$/)
+})
+
 test('an untouched Error is made anew', async () => {
   await PAGES.compare.preload?.()
   const user = await renderApp('api/EndTxn/?v=3&values=example')
