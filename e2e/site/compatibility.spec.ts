@@ -7,8 +7,8 @@ import { box, expectBytes, items, paste, pastedGrid, reading, verdict } from '..
 import { openStored } from '../support/released-database.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
 import { expectStored } from '../support/stored-documents.ts'
-import { expectHex, expectValue, openApi, row, showSide } from '../support/editor.ts'
-import { pinVersion } from '#sources'
+import { chooseVersion, expectHex, expectValue, hex, openApi, row, showSide } from '../support/editor.ts'
+import { decodeFrame, pinVersion, valueOf } from '#sources'
 
 interface SiteFixture extends Record<'link' | 'nestedLink' | 'request' | 'response', string> {
   readonly localStorage: Readonly<Record<string, string>>
@@ -324,6 +324,19 @@ freshTest('a stored edit of 1.3.0 has the value that its version step set aside'
   await expect(page.getByRole('button', { name: /^Version: / })).toContainText('v2')
   await page.getByRole('button', { name: /^Next version/ }).click()
   await expectValue(page, 'request', 'body.GroupInstanceId', 'static-7')
+})
+
+freshTest('stored version steps of 1.7.0 give each value back to its own partition', async ({ page }) => {
+  await openStored(page, /^Fetch v4/, '1.7.0')
+  await expectValue(page, 'request', 'body.MaxWaitMs', '750')
+  await chooseVersion(page, 11)
+  expect(valueOf(decodeFrame(Buffer.from(await hex(page, 'request'), 'hex')))).toMatchObject({
+    body: {
+      maxWaitMs: 750,
+      rackId: 'east',
+      topics: [{ partitions: [{ partition: 1, currentLeaderEpoch: 222, fetchOffset: 4242n }] }],
+    },
+  })
 })
 
 test('a tab of 1.3.0 knows for which paste its schema was added', async ({ page }) => {

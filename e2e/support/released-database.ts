@@ -13,7 +13,7 @@ interface DatabaseDump {
 export async function openStored(
   page: Page,
   title: RegExp,
-  release: '0.1.0-fea7e06' | '1.0.0' | '1.1.0' | '1.1.0-2d83edda' | '1.3.0' | '1.4.0' | '1.5.0' = '0.1.0-fea7e06',
+  release: Parameters<typeof readFixture>[0] = '0.1.0-fea7e06',
 ): Promise<void> {
   const json = readFixture(release, 'indexeddb.json').toString()
   // Documents expire after 30 days.
