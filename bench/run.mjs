@@ -35,6 +35,7 @@ const GROUPS = [
   'captures',
   'mix',
   'segments',
+  'malformed',
   'model',
   'tls',
   'values',
