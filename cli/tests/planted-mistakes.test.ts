@@ -231,3 +231,21 @@ describe('the tap', () => {
     expect(await listProblems(await save())).toEqual([[], []])
   })
 })
+
+it.each([
+  ['another partition', 1, false],
+  ['the same partition’s end', 0, true],
+])('judges malformed ListOffsets responses by a further request for %s', async (_, second, hasProgress) => {
+  const steps = [0, second].flatMap((partitionIndex, correlationId): Step[] => {
+    const exchange = { apiKey: 2, version: 1, header: { correlationId } }
+    const topics = [{ name: 'orders', partitions: [{ partitionIndex, timestamp: BigInt(correlationId - 2) }] }]
+    const response = encodeFrame({ ...exchange, side: 'response', body: { topics } })
+    const size = { start: 3, end: 4, bytes: Uint8Array.of(response[3]! + 1) }
+    return [
+      ['client', encodeFrame({ ...exchange, side: 'request', body: { replicaId: -1, topics } })],
+      ['broker', spliced(response, [size, { start: 8, end: 8, bytes: Uint8Array.of(0) }])],
+    ]
+  })
+  const findings = await listFindings(captureOf(steps))
+  expect(findings.map(({ message }) => message.includes('The client carried on.'))).toEqual([hasProgress])
+})

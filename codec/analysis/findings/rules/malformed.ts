@@ -44,8 +44,11 @@ function isProgress(model: ClusterModel, { apiKey, session, asked }: Reception['
   }
   if (next.session !== session || !asked) return false
   if (apiKey === API.Produce) return model.retryCause === undefined
-  if (apiKey !== API.Fetch) return after.isHeartbeat ?? (after.setup === undefined && next.asked?.id !== asked.id)
   const offsets = new Map(asked.rows.map((row) => [model.partitions.of(row), row.offset]))
+  // librdkafka asks for each partition's offset without waiting for the others.
+  if (apiKey === API.ListOffsets && !next.details.rows.some((row) => offsets.has(model.partitions.of(row))))
+    return false
+  if (apiKey !== API.Fetch) return after.isHeartbeat ?? (after.setup === undefined && next.asked?.id !== asked.id)
   const hasAdvanced = next.details.rows.some((row) => row.offset > (offsets.get(model.partitions.of(row)) ?? Infinity))
   return hasAdvanced || next.details.sessionEpoch > 0
 }
