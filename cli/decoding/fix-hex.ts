@@ -1,5 +1,13 @@
 /** The bytes of a fix as hex, with their secrets masked. `bytes` and `secrets` are those before the fix. */
-import { byOffset, type Explanation, type Fix, hexPairs, MASKED_BYTE, type Range } from '../../codec/index.ts'
+import {
+  byOffset,
+  type Explanation,
+  type Fix,
+  hexPairs,
+  MASKED_BYTE,
+  type Range,
+  withoutUnvetted,
+} from '../../codec/index.ts'
 
 /** The bytes with the changes made. They are put together from both, so that the secret bytes of each stay masked. */
 function changedPairs(
@@ -33,7 +41,7 @@ export function rewriteHex(
   secrets: readonly Range[],
   showSecrets: boolean,
 ): string {
-  const pairs = changedPairs(rewrite.fix, bytes, secrets, showSecrets, { start: 0, end: bytes.length })
+  const pairs = changedPairs(rewrite.fix, bytes, withoutUnvetted(secrets), showSecrets, { start: 0, end: bytes.length })
   for (const { start, end } of showSecrets ? [] : rewrite.secrets) pairs.fill(MASKED_BYTE, start, end)
   return pairs.join('')
 }

@@ -1,7 +1,7 @@
 /** Older and other brokers, and events that only coincide. The README of the files says what happens in each. */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { parseInput, type Summary } from '../../codec/index.ts'
+import { formatSummary, parseInput, type Summary } from '../../codec/index.ts'
 import { memoize } from '../../codec/testdata/runs.ts'
 import { runWith } from '../testing/fake-io.ts'
 
@@ -41,7 +41,10 @@ it('lists a harmless oddity once for its broker, whichever clients get it', asyn
 })
 
 it('names no field for a finding that has none', async () => {
-  expect(await run('fetch-version.pcap.gz', 'summary')).toContain("See --filter 'connection:4 id:3'")
+  const summary = await summaryOf('fetch-version.pcap.gz')
+  expect(formatSummary(summary, 'text')).toContain("See body in --filter 'connection:4 id:3'")
+  const findings = summary.findings.map((finding) => ({ ...finding, path: null }))
+  expect(formatSummary({ ...summary, findings }, 'text')).toContain("See --filter 'connection:4 id:3'")
 })
 
 it.each([

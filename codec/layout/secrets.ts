@@ -29,6 +29,10 @@ export interface SecretRange extends Range {
 export const toSecretRange = (start: number, end: number, secrecy: Secrecy): SecretRange =>
   secrecy === 'unvetted' ? { start, end, isUnvetted: true } : { start, end }
 
+/** For bytes that another reading has judged since. */
+export const withoutUnvetted = (ranges: readonly SecretRange[]): SecretRange[] =>
+  ranges.filter(({ isUnvetted }) => !isUnvetted)
+
 export const strongestOf = (reasons: readonly (Secrecy | undefined)[]): Secrecy | undefined =>
   reasons.includes('secret') ? 'secret' : reasons.find(Boolean)
 

@@ -18,7 +18,9 @@ const NAMES = listDescribedSettings().map(({ name }) => name)
 function listDottedWords(): Set<string> {
   const files = ['app', 'codec', 'docs']
     .flatMap((folder) => listFolder(folder, { recursive: true }).map((file) => `${folder}/${file}`))
-    .filter((path) => /\.(?:tsx?|json|md)$/.test(path) && !/\.test\.|testdata|generated|internals/.test(path))
+    .filter(
+      (path) => /\.(?:tsx?|json|md)$/.test(path) && !/\.test\.|testdata|generated|internals|broker-configs/.test(path),
+    )
   const texts = [...files, 'README.md'].map((path) =>
     readFileSync(path, 'utf8').replace(/^\s*(?:\/\/|\/\*| \*).*/gm, ''),
   )

@@ -98,3 +98,18 @@ it.each([
     expect(fixText).not.toContain(hexEncode(utf8Encode(part)))
   }
 })
+
+it.each([
+  ['shows a topic’s', 2, true],
+  ['masks a broker’s sensitive', 4, false],
+])('%s config in the rewrite of a response that its own version cannot read', async (_, resourceType, isShown) => {
+  const [exchange, resource] = [{ apiKey: 32 }, { resourceType, resourceName: '1' }]
+  const request = encodeFrame({ ...exchange, side: 'request', version: 4, body: { resources: [resource] } })
+  const results = [{ ...resource, configs: [{ name: 'loom.thread', value: 'crimson' }] }]
+  const response = encodeFrame({ ...exchange, side: 'response', version: 0, body: { results } })
+  // IsSensitive is the last byte.
+  const sent = isShown ? response : response.with(-1, 1)
+  const { out } = await decode([hexEncode(request), hexEncode(sent)])
+  expect(out).toContain('As v4: ')
+  expect(out.includes(Buffer.from('crimson').toString('hex'))).toBe(isShown)
+})

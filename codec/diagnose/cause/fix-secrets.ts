@@ -5,7 +5,7 @@ import { decodeAs } from '../../frame/decode.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { maskNumbers } from '../../layout/masked-problems.ts'
 import type { Problem } from '../../layout/problem.ts'
-import { hasSecrets, overlaps, secretsIn } from '../../layout/secrets.ts'
+import { hasSecrets, overlaps, secretsIn, withoutUnvetted } from '../../layout/secrets.ts'
 import { type Explanation, type Fix, isMove, type RootCause } from '../diagnosis.ts'
 import { severeProblems } from '../severe-problems.ts'
 
@@ -37,16 +37,17 @@ export function maskCause(cause: RootCause, plain: Layout, broken: Layout): Root
 /** `broken` is the frame before any fix, with its nested formats. */
 export function withSecrets(explanation: Explanation, broken: Layout): Explanation {
   const { fix, fixedSpec, rewrite } = explanation
-  const mark = (one: Fix, secrets: readonly Range[]): Fix => {
-    const masked = secretsIn(broken)
+  const mark = (one: Fix, secrets: readonly Range[], masked = secretsIn(broken)): Fix => {
     const movesMasked = isMove(explanation.code) && one.changes.some(({ start, end }) => overlaps(masked, start, end))
     return markChanges(one, movesMasked ? [{ start: 0, end: Infinity }] : secrets, masked)
   }
   const fixed = fix && fixedSpec && hasSecrets(broken) && decodeAs(spliced(broken.bytes, fix.changes), fixedSpec)
+  // A rewrite has read every byte, so it judges those that the broken frame left unread.
+  const rewriteFix = rewrite && mark(rewrite.fix, rewrite.secrets, withoutUnvetted(secretsIn(broken)))
   return {
     ...explanation,
     ...(fixed && { fix: mark(fix, secretsIn(fixed)) }),
-    ...(rewrite && { rewrite: { ...rewrite, fix: mark(rewrite.fix, rewrite.secrets) } }),
+    ...(rewriteFix && { rewrite: { ...rewrite, fix: rewriteFix } }),
   }
 }
 

@@ -49,6 +49,12 @@ const withAnyWording = (json: unknown): object =>
     PROSE.has(key) && typeof value === 'string' ? expect.any(String) : value,
   ) as object
 
+/** The changelog's step for 2.0.0: a program that reads skipped text asks for it. */
+function upgrade(recorded: RecordedRun): string[] {
+  const { skipped } = ('json' in recorded ? recorded.json : {}) as { skipped?: unknown }
+  return Array.isArray(skipped) && skipped.length > 0 ? ['--show-secrets'] : []
+}
+
 /** Reads named files from the repository, and `input` as standard input. `goneFiles` are listed, but cannot be read. */
 function withFiles({ input, goneFiles = [] }: RecordedRun): Partial<Io> {
   const read = (name = '-') =>
@@ -94,7 +100,11 @@ describe.each(CLI_RELEASES)('the CLI of %s', (release) => {
 
   const commands = parseJsonLines(withCurrentPaths(readFixture(release, 'commands.jsonl')))
   it.each(commands as RecordedRun[])('$command', async (recorded) => {
-    const { status, out } = await runWith(recorded.command.split(' '), '', withFiles(recorded))
+    const { status, out } = await runWith(
+      [...recorded.command.split(' '), ...upgrade(recorded)],
+      '',
+      withFiles(recorded),
+    )
     expect(status).toBe(recorded.status)
     const reviver = recorded.command.includes('failover.hex') ? keepReleased : keepBestReading
     if ('json' in recorded) expect(JSON.parse(out, reviver)).toMatchObject(withAnyWording(recorded.json))

@@ -43,7 +43,9 @@ export class Offers {
   /** Consumes an ApiVersions response. */
   take(frame: SeenFrame): void {
     const { session, bytes, facts, index, list } = frame
-    if (facts.isMalformed || facts.errors.length > 0 || !list.isComplete(index)) return
+    // A list that a tool has printed has no request, and can be an excerpt.
+    const isWhole = list.isComplete(index) && list.partner(index) >= 0
+    if (facts.isMalformed || facts.errors.length > 0 || !isWhole) return
     const offers = this.#byListener.get(session.listener) ?? new Map<number, Offer>()
     this.#byListener.set(session.listener, offers)
     const hash = hashOf(bytes, RESPONSE_HEAD, bytes.length)
