@@ -176,6 +176,14 @@ describe.each(Object.entries(RECORD_KINDS))('no output has the secret of a recor
   })
 })
 
+it.each([
+  ['a partial zstd block', 'session key', 4, 'Produce', 3, { kind: 'cut', at: 363, byte: 0 }],
+  ['a stream that begins in the header', 'metadata plugin config', 2, 'Fetch', 1, { kind: 'gap', at: 3957, byte: 0 }],
+] as const)('no output has the secret of %s', async (_, kind, codec, api, count, how) => {
+  const secret = codec === 4 ? 'ZgQvQgXjZwWgWxGqGxZx' : 'ZwJjQjJwQqQgXvQzQjJx'
+  await checkPlanted(await plantRecord(api, RECORD_KINDS[kind]!(secret), codec, count), secret, how, codec === 2)
+})
+
 it.each(Object.entries(MESSAGE_KINDS))(
   'no problem quotes a secret that is read as a length: %s',
   async (kind, plant) => {

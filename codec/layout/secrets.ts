@@ -79,6 +79,9 @@ export function secretsIn(layout: Layout, row = 0): Range[] {
 export function findSecrets(layout: Layout, opened: readonly Layout[] = []): Range[] {
   const whole = opened.filter(({ tape }) => tape.problems.length === 0)
   const starts = new Set(whole.flatMap(({ origin }) => (origin?.layout === layout ? layout.start(origin.row) : [])))
+  // Of a partial batch, only the whole blocks were opened.
+  for (const { code, start, end } of layout.tape.problems)
+    if (code === 'partial-batch') for (const at of starts) if (start <= at && at <= end) starts.delete(at)
   const compressed = layout.subject.findCompressedSecrets?.(layout, (start) => starts.has(start)) ?? []
   return mergeSecrets([...findMarkedSecrets(layout, opened), ...compressed])
 }

@@ -43,6 +43,9 @@ function codecStartingAt(bytes: Uint8Array, at: number): Codec | undefined {
   return start === 0x28b52ffd ? 'zstd' : undefined
 }
 
+/** After lost bytes, records can begin in what looks like a header. The first byte would find the batch itself again. */
+const searchStartOf = ({ start }: BatchCursor): number => start + 1
+
 /** One record set, or the content of one compressed batch. */
 export class SecretScan {
   readonly #found: SecretRange[] = []
@@ -73,15 +76,16 @@ export class SecretScan {
   }
 
   #batch(batch: BatchCursor, end: number): void {
-    const { start, magic, isTruncated } = batch
+    const { start, isTruncated } = batch
     let isDamaged: boolean | undefined
     const checksDamage = (): boolean => (isDamaged ??= !isTruncated && !hasRightChecksum(this.bytes, start, end))
     if (batch.isLegacy) this.#message(batch, end, checksDamage)
-    else if (batch.isCompressed) this.#compressed(start + BATCH_HEADER, end, magic, batch.attributes, checksDamage)
-    else this.records(start + BATCH_HEADER, end, checksDamage)
+    else if (batch.isCompressed) this.#compressed(batch, start + BATCH_HEADER, end, checksDamage)
+    else this.records(start + BATCH_HEADER, end, checksDamage, searchStartOf(batch))
   }
 
-  records(start: number, end: number, isDamaged: () => boolean): this {
+  /** `searchStart` is used if not even the first record can be read. */
+  records(start: number, end: number, isDamaged: () => boolean, searchStart = start): this {
     const cursor = this.#cursor
     for (cursor.at = start; cursor.at < end;) {
       const record = cursor.at
@@ -97,7 +101,7 @@ export class SecretScan {
         this.#judgeRest(keyStart, keyLength, Math.min(valueStart, end), end, isDamaged)
         // A truncated record keeps its key.
         const keepsKey = recordEnd > end && Math.min(valueStart, end) - record <= MAX_RECORD_HEAD
-        return this.unread(record, end, keepsKey ? Math.min(valueStart, end) : record)
+        return this.unread(record === start ? searchStart : record, end, keepsKey ? Math.min(valueStart, end) : record)
       }
       if (valueLength > 0) this.#judge(keyStart, keyLength, valueStart, valueStart + valueLength, isDamaged)
     }
@@ -105,15 +109,16 @@ export class SecretScan {
   }
 
   /** A message of magic 0 or 1. */
-  #message({ start, magic, attributes, isCompressed }: BatchCursor, end: number, isDamaged: () => boolean): void {
+  #message(message: BatchCursor, end: number, isDamaged: () => boolean): void {
+    const { start, magic, isCompressed } = message
     const keyStart = start + MESSAGE_HEAD[magic]! + 4
     const keyLength = int32At(this.bytes, keyStart - 4)
     const valueStart = keyStart + Math.max(0, keyLength) + 4
     const isWhole = valueStart + Math.max(0, int32At(this.bytes, valueStart - 4)) === end
-    if (isCompressed && valueStart <= end) this.#compressed(valueStart, end, magic, attributes, isDamaged)
+    if (isCompressed && valueStart <= end) this.#compressed(message, valueStart, end, isDamaged)
     else if (isWhole) this.#judge(keyStart, keyLength, valueStart, end, isDamaged)
     else this.#judgeRest(keyStart, keyLength, Math.min(valueStart, end), end, isDamaged)
-    if (!isWhole) this.unread(Math.min(keyStart - 4, end), end)
+    if (!isWhole) this.unread(searchStartOf(message), end, Math.min(keyStart - 4, end))
   }
 
   #judge(
@@ -138,12 +143,12 @@ export class SecretScan {
     if (keyStart + Math.max(0, keyLength) <= end) this.#judge(keyStart, keyLength, start, end, isDamaged, true)
   }
 
-  #compressed(start: number, end: number, magic: number, attributes: number, isDamaged: () => boolean): void {
-    const codec = codecOf(attributes)
-    if (this.options.inSecretTopic === true || !codec) this.unread(start, end)
+  #compressed(batch: BatchCursor, start: number, end: number, isDamaged: () => boolean): void {
+    const codec = codecOf(batch.attributes)
+    if (this.options.inSecretTopic === true || !codec) this.unread(searchStartOf(batch), end, start)
     else if (start < end && this.options.opens?.(start) === true) {
       // LZ4, Snappy and zstd store the first occurrence of a text as it is.
-      if (!this.#open(codec, start, end, magic, isDamaged)) this.unread(start, end)
+      if (!this.#open(codec, start, end, batch.magic, isDamaged)) this.unread(searchStartOf(batch), end, start)
     }
   }
 
