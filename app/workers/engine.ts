@@ -133,9 +133,8 @@ async function markCompressed({
   if (printed) return {}
   // Without its codec, a batch is masked.
   await loadCodecsIn(layout).catch(() => undefined)
-  const added = marksFor(layout, mergeSecrets(findCompressedSecrets(layout))).filter(
-    ([path]) => layout.shape(layout.row(path)).role === 'opaque',
-  )
+  // In a broken frame, a compressed stream can also lie in rows of any other kind.
+  const added = marksFor(layout, mergeSecrets(findCompressedSecrets(layout)))
   if (added.length === 0) return {}
   const described = describeSecrets(layout, [...marks, ...added])
   return { ...described, isUnvetted: described.isUnvetted === true && (!hasSecrets || isUnvetted === true) }

@@ -112,11 +112,16 @@ type Harm = typeof HARMS extends fc.Arbitrary<infer T> ? T : never
 const HEAD_BYTES = 12
 const LOST_BYTES = 3
 
-function harm({ frames, sign, compressedStart }: Planted, { kind, at: random, byte }: Harm, secret: string) {
+function harm(
+  { frames, sign, compressedStart, partitionStart = -9 }: Planted,
+  { kind, at: random, byte }: Harm,
+  secret: string,
+) {
   const last = Buffer.from(frames.at(-1)!)
   const signStart = sign === undefined ? -9 : last.indexOf(sign, 0, 'latin1')
   const isKept = (at: number): boolean =>
     (at + LOST_BYTES > signStart - 1 && at < signStart + (sign?.length ?? 0)) ||
+    (kind === 'byte' && at >= partitionStart && at < partitionStart + 4) ||
     (kind !== 'cut' && at + LOST_BYTES > (compressedStart ?? Infinity))
   // Near the secret, or in the first fields.
   const places = [...last.keys()].filter(
@@ -179,9 +184,20 @@ describe.each(Object.entries(RECORD_KINDS))('no output has the secret of a recor
 it.each([
   ['a partial zstd block', 'session key', 4, 'Produce', 3, { kind: 'cut', at: 363, byte: 0 }],
   ['a stream that begins in the header', 'metadata plugin config', 2, 'Fetch', 1, { kind: 'gap', at: 3957, byte: 0 }],
+  ['a client id that is too long', 'metadata plugin config', 4, 'Produce', 1, { kind: 'byte', at: 8189, byte: 158 }],
+  ['a cut stream with a shortened name', 'metadata plugin config', 2, 'Produce', 1, { kind: 'cut', at: 985, byte: 0 }],
 ] as const)('no output has the secret of %s', async (_, kind, codec, api, count, how) => {
-  const secret = codec === 4 ? 'ZgQvQgXjZwWgWxGqGxZx' : 'ZwJjQjJwQqQgXvQzQjJx'
-  await checkPlanted(await plantRecord(api, RECORD_KINDS[kind]!(secret), codec, count), secret, how, codec === 2)
+  const secret = 'ZgQvQgXjZwWgWxGqGxZx'
+  const planted = await plantRecord(api, RECORD_KINDS[kind]!(secret), codec, count)
+  await checkPlanted(planted, secret, how, kind.includes('plugin'))
+})
+
+it.each([1, 2, 3, 4])('no output has the secret of a stream of codec %i whose batch names none', async (codec) => {
+  const [secret] = fc.sample(SECRETS, 1) as [string]
+  const { frames, compressedStart, ...planted } = await plantRecord('Produce', RECORD_KINDS.task!(secret), codec, 3)
+  // The low byte of the attributes.
+  const damaged = frames[0]!.with(compressedStart! - 39, 0)
+  await checkPlanted({ ...planted, frames: [damaged] }, secret, { kind: 'none', at: 0, byte: 0 }, false)
 })
 
 it.each(Object.entries(MESSAGE_KINDS))(

@@ -132,12 +132,12 @@ export function clientIdInHeader(data: Uint8Array, at: number, end: number): str
   const length = uint16At(data, start - 2)
   if (length === 0xffff) return ''
   if (start + length > end) return undefined
-  // After a wrong length, the client id of a login contains its token.
-  if (uint16At(data, at) === API.SaslAuthenticate && data.subarray(start, start + length).includes(0)) return undefined
   let same = 0
   while (same < length && data[start + same]! < 0x80 && data[start + same] === lastClientId.charCodeAt(same)) same++
-  if (same < length || length !== lastClientId.length) lastClientId = utf8Decode(data.subarray(start, start + length))
-  return lastClientId
+  if (same === length && length === lastClientId.length) return lastClientId
+  const text = data.subarray(start, start + length)
+  // After a wrong length, it contains the fields behind it, which can be secret.
+  return text.includes(0) ? undefined : (lastClientId = utf8Decode(text))
 }
 
 /** An int32 in the other byte order. */

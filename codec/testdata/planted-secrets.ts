@@ -1,6 +1,7 @@
 /** Frames with a given secret of each kind, and a search for any four of its bytes in the encodings that we write. */
 import * as fc from 'fast-check'
 import { utf8Encode } from '../bytes/utf8.ts'
+import { uuidBytes } from '../bytes/uuid.ts'
 import { getApi } from '../catalog/apis.ts'
 import { getMessage } from '../catalog/message-schemas.ts'
 import { encodeFrame } from '../frame/encode-frame.ts'
@@ -39,6 +40,8 @@ export interface Planted {
   readonly sign?: string
   /** Where compressed bytes begin in the last frame. */
   readonly compressedStart?: number
+  /** Where their partition is. Only partition 0 is opened, so its number identifies them too. */
+  readonly partitionStart?: number
 }
 
 function exchange(api: string, version: number, request: StructValue, response?: StructValue): Uint8Array[] {
@@ -120,5 +123,7 @@ export async function plantRecord(
   const batch = await encodeRecords([{ attributes, records }])
   const frames = withRecords(api, batch)
   const compressedStart = latin1(frames.at(-1)!).indexOf(latin1(batch)) + 61
-  return { frames, batch, sign, ...(attributes !== 0 && { compressedStart }) }
+  // After the topic's id and the count of its partitions.
+  const partitionStart = latin1(frames.at(-1)!).indexOf(latin1(uuidBytes(TOPIC_ID)!)) + 17
+  return { frames, batch, sign, ...(attributes !== 0 && { compressedStart, partitionStart }) }
 }
