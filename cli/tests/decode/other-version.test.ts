@@ -54,30 +54,46 @@ it('masks a secret in the rewrite, unless secrets are shown', async () => {
 })
 
 /** A request of version `own` whose header states another. */
-function mislabel(name: string, own: number, stated: number, body: Value): { given: string; right: string } {
+function mislabel(
+  name: string,
+  own: number,
+  stated: number,
+  body: Value,
+  common = body,
+): { given: string; right: string } {
   const encode = (version: number, fields: Value): Uint8Array =>
     encodeFrame({ side: 'request', apiKey: getApi(name)!.apiKey, version, header: { clientId: 'loom' }, body: fields })
-  const { includeSynonyms: _, ...common } = body as Record<string, Value>
   return { given: hexEncode(encode(own, body).with(7, stated)), right: hexEncode(encode(stated, common)) }
 }
 
 it("offers a request's body in its stated version after the fix of its header, and names what it drops", async () => {
-  const resources = [{ resourceType: 2, resourceName: 'yarns', configurationKeys: null }]
-  const { given, right } = mislabel('DescribeConfigs', 1, 0, { resources, includeSynonyms: true })
+  const listOffsets = (fields = {}): Value => ({
+    replicaId: -1,
+    topics: [{ name: 'yarns', partitions: [{ partitionIndex: 2, timestamp: -1n, ...fields }] }],
+  })
+  const { given, right } = mislabel('ListOffsets', 4, 3, listOffsets({ currentLeaderEpoch: 9 }), listOffsets())
   const { out } = await decode([given])
   expect(out).toContain(
-    'At 0x0006 write 00 01 instead of 00 00\n     Or keep the header, and write the same values as v0. IncludeSynonyms is dropped.',
+    'At 0x0006 write 00 04 instead of 00 03\n     Or keep the header, and write the same values as v3. CurrentLeaderEpoch is dropped.',
   )
-  expect(out.split(`As v0: ${right}`)).toHaveLength(2)
-  expect(out).toContain('As v0: the same bytes as in ')
+  expect(out.split(`As v3: ${right}`)).toHaveLength(2)
+  expect(out).toContain('As v3: the same bytes as in ')
   const { out: json } = await decode([given], '--format', 'json')
   expect((JSON.parse(json) as { frames: { readings: unknown[] }[] }).frames[0]!.readings).toContainEqual(
     expect.objectContaining({
-      version: 1,
-      fix: { start: 6, end: 8, hex: '0001' },
-      rewrite: { version: 0, hex: right, filled: [], dropped: ['body.IncludeSynonyms'] },
+      version: 4,
+      fix: { start: 6, end: 8, hex: '0004' },
+      rewrite: { version: 3, hex: right, filled: [], dropped: ['body.Topics[].Partitions[].CurrentLeaderEpoch'] },
     }),
   )
+})
+
+it('offers no rewrite that drops a value which Kafka refuses to drop', async () => {
+  const resources = [{ resourceType: 2, resourceName: 'yarns', configurationKeys: null }]
+  const { given } = mislabel('DescribeConfigs', 1, 0, { resources, includeSynonyms: true }, { resources })
+  const { out } = await decode([given])
+  expect(out).toContain('the value of body.IncludeSynonyms would be lost in v0. Write v1 in the header')
+  expect(out).not.toContain('As v0')
 })
 
 it.each([

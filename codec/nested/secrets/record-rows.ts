@@ -1,5 +1,6 @@
 /** Finds the record sets of a layout, with their topics and partitions, and has `SecretScan` judge them. */
 import type { Layout } from '../../layout/layout.ts'
+import { rowOf } from '../../layout/path.ts'
 import { isBroken } from '../../layout/problem.ts'
 import { readValue } from '../../layout/read-value.ts'
 import type { SecretRange } from '../../layout/secrets.ts'
@@ -28,6 +29,8 @@ export function findSecretsOfRecords(tape: Tape, options: ScanOptions, origin?: 
   let readEnd = 0
   const isUnsure = isMalformed(tape)
   const scan = (): SecretScan => new SecretScan(bytes, { ...options, inSecretTopic, opens })
+  const scanUnread = (end: number, own: ScanOptions): SecretScan =>
+    new SecretScan(bytes, own).unread(readEnd, end, Math.max(readEnd, headEndOf(tape)))
   const add = ({ secrets }: SecretScan): void => secrets.forEach((range) => found.push(range))
   for (let row = holdsRecords(tape) ? 0 : Infinity; row < tape.length; row++) {
     const { role, region, name } = tape.shape(row)
@@ -37,7 +40,7 @@ export function findSecretsOfRecords(tape: Tape, options: ScanOptions, origin?: 
       const parent = lineage[depth - 1] ?? row
       const [start, end] = [tape.start(row), tape.end(parent)]
       add(role === 'record' ? scan().records(start, end, () => isFromDamagedBatch(origin)) : scan().batches(start, end))
-      if (isUnsure) add(new SecretScan(bytes, options).unread(readEnd, start))
+      if (isUnsure) add(scanUnread(start, options))
       readEnd = end
       row = tape.subtreeEnd(parent) - 1
     } else if (role === 'undecoded' || role === 'opaque') add(scan().unread(tape.start(row), tape.end(row)))
@@ -50,8 +53,14 @@ export function findSecretsOfRecords(tape: Tape, options: ScanOptions, origin?: 
   if (!isUnsure) return found
   // After a wrong length, the rest of a secret can be decoded as any field.
   const isRestSecret = found.some(({ end }) => end === readEnd)
-  add(new SecretScan(bytes, { ...options, inSecretTopic: isRestSecret }).unread(readEnd, bytes.length))
+  add(scanUnread(bytes.length, { ...options, inSecretTopic: isRestSecret }))
   return found
+}
+
+/** Without its size, API and correlation id, a saved frame could not be read again. */
+function headEndOf(tape: Tape): number {
+  const id = rowOf(tape, 'header.correlationId')
+  return id < 0 ? 0 : tape.end(id)
 }
 
 function isFromDamagedBatch(origin: Layout['origin']): boolean {
