@@ -1,5 +1,5 @@
 /** What every unit's page has of the course: its place in it, Back and Next, and the ending that leads on. */
-import { type ReactNode, useEffect } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 import { lessonHref, PASTE_HREF } from '../../routing/router.ts'
 import { type Unit, unitAfter, unitBefore, UNITS } from '../../text/course.ts'
 import { Icon } from '../../ui/icons.tsx'
@@ -80,11 +80,10 @@ interface NextCardProps extends Pick<Unit, 'href' | 'name' | 'about'> {
   /** The unit whose thumbnail is shown. A variant has none. */
   readonly id?: string
   readonly place: string
-  readonly onClick?: (() => void) | undefined
 }
 
-const NextCard = ({ id, href, place, name, about, onClick }: NextCardProps) => (
-  <a className="next-unit" href={href} onClick={onClick}>
+const NextCard = ({ id, href, place, name, about }: NextCardProps) => (
+  <a className="next-unit" href={href}>
     {id !== undefined && <UnitThumbnail id={id} />}
     <span>
       <span>{`Next: ${place}`}</span> <b>{name}</b> <span>{about}</span>
@@ -107,8 +106,6 @@ function CourseEnd({ progress: { current } }: { readonly progress: Progress }) {
 interface UnitEndProps extends UnitProps {
   /** Back and Next, if the page has them nowhere else. */
   readonly steps?: ReactNode
-  /** Called when the reader follows the card of the next unit. */
-  readonly onNext?: () => void
   /** The story's variant that comes before the next unit. */
   readonly nextVariant?: { readonly label: string; readonly href: string }
   /** More links, before the one to the course. */
@@ -121,7 +118,7 @@ function findNextCard(unit: Unit, variant: UnitEndProps['nextVariant']): NextCar
   return next && { ...next, place: `unit ${next.number}` }
 }
 
-export function UnitEnd({ unit, steps, onNext, nextVariant, children }: UnitEndProps) {
+export function UnitEnd({ unit, steps, nextVariant, children }: UnitEndProps) {
   const progress = useProgress()
   const next = findNextCard(unit, nextVariant)
   return (
@@ -130,7 +127,7 @@ export function UnitEnd({ unit, steps, onNext, nextVariant, children }: UnitEndP
         <ProgressBar progress={progress} />
         {steps}
       </div>
-      {next ? <NextCard {...next} onClick={onNext} /> : <CourseEnd progress={progress} />}
+      {next ? <NextCard {...next} /> : <CourseEnd progress={progress} />}
       <p className="unit-links">
         {children}
         <a href={lessonHref()}>The whole course</a>
@@ -139,13 +136,20 @@ export function UnitEnd({ unit, steps, onNext, nextVariant, children }: UnitEndP
   )
 }
 
-/** The ending of a unit that is one long page. The unit is done when the reader goes on from here. */
+/** The ending of a unit that is one long page. The unit is done once this has come into view. */
 export function PageEnd({ unit }: UnitProps) {
-  useEffect(() => markOpened(unit), [unit])
-  const finish = (): void => markDone(unit)
+  const element = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    markOpened(unit)
+    const observer = new IntersectionObserver((entries) => {
+      if (entries.some(({ isIntersecting }) => isIntersecting)) markDone(unit)
+    })
+    observer.observe(element.current!)
+    return () => observer.disconnect()
+  }, [unit])
   return (
-    <div className="page-end">
-      <UnitEnd unit={unit} steps={<BackAndNext {...linksAround(unit)} onNext={finish} />} onNext={finish} />
+    <div ref={element} className="page-end">
+      <UnitEnd unit={unit} steps={<BackAndNext {...linksAround(unit)} />} />
     </div>
   )
 }
