@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { flushWrites } from '../ui/flush-writes.ts'
-import { createAutosave, type DocumentSnapshot } from './autosave.ts'
+import { createAutosave, type DocumentSnapshot, type SaveResult } from './autosave.ts'
 import { createStoredDocuments, type StoredDocuments } from './stored-documents.ts'
 import { createMemoryStorage } from '../testing/memory-storage.ts'
 
@@ -9,6 +9,7 @@ const draftOf = (content: string): DocumentSnapshot => ({
   title: 'Fetch v12',
   about: '',
   size: 1,
+  kind: 'edited',
   content,
 })
 
@@ -16,7 +17,7 @@ const draftOf = (content: string): DocumentSnapshot => ({
 function createBrowser() {
   const documents = createStoredDocuments(createMemoryStorage())
   const claimed = new Set<string>()
-  const written: boolean[] = []
+  const written: SaveResult[] = []
   let copies = 0
   const openTab = (id: string, readAt?: number) => {
     const own = new Set<string>()
@@ -32,7 +33,7 @@ function createBrowser() {
       },
       draft: () => (text === '' ? null : text === 'secret' ? text : draftOf(text)),
       rename: () => `copy ${++copies}`,
-      onWritten: (isStored) => written.push(isStored),
+      onWritten: (result) => written.push(result),
     })
     return {
       write: (next: string) => {
@@ -63,7 +64,7 @@ describe('autosave', () => {
   })
 
   it('leaves a stored document whose secret it recognises, but removes what it wrote itself', async () => {
-    const { documents, openTab } = createBrowser()
+    const { documents, openTab, written } = createBrowser()
     const changedAt = Date.now()
     await documents.write({ ...draftOf(''), id: 'a', changedAt }, 'of an earlier release')
     const tab = openTab('a', changedAt)
@@ -75,6 +76,7 @@ describe('autosave', () => {
     expect(await storedAfter('secret')).toBe('of an earlier release')
     expect(await storedAfter('sec')).toBe('sec')
     expect(await storedAfter('secret')).toBeUndefined()
+    expect(written).toEqual(['skipped', 'stored', 'removed'])
   })
 
   it('removes a document that has nothing to keep any more', async () => {
@@ -85,7 +87,7 @@ describe('autosave', () => {
     tab.write('')
     await flushWrites()
     expect(await documents.list()).toEqual([])
-    expect(written).toEqual([true, false])
+    expect(written).toEqual(['stored', 'skipped'])
   })
 
   it('says that a document is stored only when the storage has its last change', async () => {
@@ -99,7 +101,7 @@ describe('autosave', () => {
     await Promise.all([isStored, isAlsoStored])
     expect(written).toEqual([])
     await flushWrites()
-    expect(written).toEqual([true])
+    expect(written).toEqual(['stored'])
   })
 
   it('writes a copy while another tab has the document', async () => {

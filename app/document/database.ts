@@ -1,5 +1,5 @@
 /** Stores documents in IndexedDB. */
-import type { DocumentStorage } from './stored-documents.ts'
+import type { DocumentStorage, FoundInfo } from './stored-documents.ts'
 
 /** Some browsers never finish opening a database in a private window. */
 const OPEN_TIMEOUT_MS = 5000
@@ -13,6 +13,7 @@ export function createDatabaseStorage(name: string): DocumentStorage {
   const run = async <T>(
     mode: IDBTransactionMode,
     makeRequest: (infos: IDBObjectStore, contents: IDBObjectStore) => T,
+    hasLaterRequests = false,
   ) => {
     opening ??= openDatabase(name, () => (opening = undefined))
     const transaction = (await opening).transaction([INFO_STORE, CONTENT_STORE], mode)
@@ -21,7 +22,7 @@ export function createDatabaseStorage(name: string): DocumentStorage {
       transaction.oncomplete = () => resolve(request)
       transaction.onabort = () => reject(transaction.error ?? new Error('The storage transaction was aborted'))
       // Otherwise it would wait for more requests, and be lost if the page is closed.
-      transaction.commit()
+      if (!hasLaterRequests) transaction.commit()
     })
   }
 
@@ -29,23 +30,37 @@ export function createDatabaseStorage(name: string): DocumentStorage {
     async list() {
       const [listed, keys] = await run(
         'readonly',
-        (infos, contents) => [infos.getAll() as IDBRequest<{ id: string }[]>, contents.getAllKeys()] as const,
+        (infos, contents) => [infos.getAll() as IDBRequest<FoundInfo[]>, contents.getAllKeys()] as const,
       )
       const stored = new Set(keys.result)
-      // A bare id counts as unreadable, and is removed.
-      return listed.result.map((info) => (stored.has(info.id) ? info : { id: info.id }))
+      // Without a size, it counts as unreadable, and is removed.
+      return listed.result.map((info) => (stored.has(info.id) ? info : { ...info, size: NaN }))
     },
     read: async (id) => (await run('readonly', (_, contents) => contents.get(id) as IDBRequest<unknown>)).result,
     async write(info, content) {
       // Store the content first: if the browser cannot clone it, this throws before any metadata is written.
-      const requests = await run('readwrite', (infos, contents) => [contents.put(content, info.id), infos.put(info)])
+      const [before, ...puts] = await run(
+        'readwrite',
+        (infos, contents) => [infos.get(info.id), contents.put(content, info.id), infos.put(info)] as const,
+      )
       // After `commit`, a failed request need not abort the others. WebKit's private windows refuse a File that way.
-      for (const { error } of requests) if (error) throw error
+      const error = puts.find((put) => put.error)?.error
+      if (error && before.result) await run('readwrite', (infos) => infos.put(before.result))
+      if (error) throw error
     },
-    remove: (ids) =>
-      run('readwrite', (infos, contents) => {
-        for (const id of ids) for (const store of [infos, contents]) store.delete(id)
-      }),
+    remove: (ids, isUnwanted) =>
+      run(
+        'readwrite',
+        (infos, contents) => {
+          const remove = (id: string): void => [infos, contents].forEach((store) => store.delete(id))
+          if (!isUnwanted) return ids.forEach(remove)
+          for (const id of ids) {
+            const found = infos.get(id) as IDBRequest<FoundInfo | undefined>
+            found.onsuccess = () => found.result && isUnwanted(found.result) && remove(id)
+          }
+        },
+        isUnwanted !== undefined,
+      ),
   }
 }
 

@@ -4,44 +4,27 @@ import {
   RETENTION_MS,
   MAX_TOTAL_BYTES,
   MAX_DOCUMENT_BYTES,
-  applyRetention,
   type StoredInfo,
 } from './stored-documents.ts'
 import { createMemoryStorage } from '../testing/memory-storage.ts'
 
 const NOW = Date.UTC(2026, 0, 31)
 const info = (id: string, part: Partial<StoredInfo> = {}): StoredInfo => ({
-  ...{ id, href: 'api/Fetch/?v=12', title: 'Fetch v12', about: 'request edited', size: 40, changedAt: NOW },
+  ...{ id, href: 'decode/', title: 'Pasted bytes', about: '', size: 40, changedAt: NOW, kind: 'paste' },
   ...part,
 })
 
-describe('retention', () => {
-  it('is the newest first, and nothing that is older than 30 days', () => {
-    const found = [
-      info('old', { changedAt: NOW - RETENTION_MS - 1 }),
-      info('month', { changedAt: NOW - RETENTION_MS }),
-      info('today'),
-    ]
-    const { retained, dropped } = applyRetention(found, NOW)
-    expect(retained.map(({ id }) => id)).toEqual(['today', 'month'])
-    expect(dropped).toEqual(['old'])
-  })
+/** A storage with documents of one size, the oldest first. An id begins with its kind. */
+function fill(ids: readonly string[], size = 40) {
+  const storage = createMemoryStorage()
+  for (const [i, id] of ids.entries()) {
+    const kind = id.split(' ')[0] as StoredInfo['kind']
+    storage.held.set(id, { info: info(id, { kind, size, changedAt: NOW - ids.length + i }), content: id })
+  }
+  return { storage, documents: createStoredDocuments(storage), left: () => [...storage.held.keys()] }
+}
 
-  it('is at most 200 MB in all: the oldest go first', () => {
-    const found = [1, 2, 3].map((age) =>
-      info(`${age} hours`, { size: MAX_TOTAL_BYTES / 2, changedAt: NOW - age * 3_600_000 }),
-    )
-    expect(applyRetention(found, NOW).dropped).toEqual(['3 hours'])
-  })
-
-  it('is nothing that cannot be listed', () => {
-    const { title: _, ...nameless } = info('nameless')
-    expect(applyRetention([nameless, info('sized', { size: NaN }), info('good')], NOW).dropped).toEqual([
-      'nameless',
-      'sized',
-    ])
-  })
-})
+const numbered = (kind: string, count: number): string[] => Array.from({ length: count }, (_, i) => `${kind} ${i}`)
 
 describe('stored documents', () => {
   beforeEach(() => vi.useFakeTimers({ now: NOW }))
@@ -49,37 +32,79 @@ describe('stored documents', () => {
 
   it('are read as they were written, and gone when they are removed', async () => {
     const documents = createStoredDocuments(createMemoryStorage())
-    expect(await documents.write(info('a'), { bytes: Uint8Array.of(1, 2) })).toBe(true)
+    expect(await documents.write(info('a'), { bytes: Uint8Array.of(1, 2) })).toBe('stored')
     expect(await documents.read('a')).toEqual({ info: info('a'), content: { bytes: Uint8Array.of(1, 2) } })
     await documents.remove(['a'])
     expect(await documents.read('a')).toBeUndefined()
     expect(await documents.list()).toEqual([])
   })
 
-  it('leave the storage when they are too old, also when nobody writes', async () => {
-    const storage = createMemoryStorage()
-    const documents = createStoredDocuments(storage)
-    await documents.write(info('a'), 'content')
-    vi.setSystemTime(NOW + RETENTION_MS + 1)
-    expect(await documents.read('a')).toBeUndefined()
-    expect(await storage.list()).toEqual([])
+  it('expire after 30 days, also when nobody writes, unless they have edits or a later release’s kind', async () => {
+    const { documents, left } = fill(['edited', 'pinned', 'file', 'paste old', 'paste'])
+    vi.setSystemTime(NOW - 1 + RETENTION_MS)
+    expect((await documents.list()).map(({ id }) => id)).toEqual(['paste', 'pinned', 'edited'])
+    expect(left()).toEqual(['edited', 'pinned', 'paste'])
   })
 
-  it('do not hold an older state of a document that has become too large', async () => {
-    const documents = createStoredDocuments(createMemoryStorage())
-    await documents.write(info('a'), 'small')
-    expect(await documents.write(info('a', { size: MAX_DOCUMENT_BYTES + 1 }), 'large')).toBe(false)
-    expect(await documents.read('a')).toBeUndefined()
+  it('of 1.7.0 get their kind from their content', async () => {
+    const { storage, documents, left } = fill([])
+    const contents = { exchange: { version: 3 }, fixed: { edited: [{}] }, pasted: { edited: [] }, file: { files: [] } }
+    for (const [id, content] of Object.entries(contents)) {
+      const { kind: _, ...old } = info(id)
+      storage.held.set(id, { info: old, content })
+    }
+    expect((await documents.list()).map(({ kind }) => kind)).toEqual(['edited', 'edited', 'paste', 'file'])
+    vi.setSystemTime(NOW + 3 * RETENTION_MS)
+    await documents.list()
+    expect(left()).toEqual(['exchange', 'fixed'])
   })
 
-  it('make room by removing the older half where the browser has none left', async () => {
-    const storage = createMemoryStorage()
-    const documents = createStoredDocuments(storage)
-    for (const [age, id] of ['newest', 'new', 'old', 'oldest'].entries())
-      await documents.write(info(id, { changedAt: NOW - age }), id)
-    storage.maxDocuments = 4
-    expect(await documents.write(info('more', { changedAt: NOW + 1 }), 'more')).toBe(true)
-    expect((await documents.list()).map(({ id }) => id)).toEqual(['more', 'newest', 'new'])
+  it('are removed if they cannot be listed', async () => {
+    const { storage, documents, left } = fill(['paste'])
+    const { title: _, ...nameless } = info('nameless')
+    for (const one of [nameless, info('sized', { size: NaN })]) storage.held.set(one.id, { info: one, content: '' })
+    expect(await documents.list()).toHaveLength(1)
+    expect(left()).toEqual(['paste'])
+  })
+
+  it('without edits are at most 200 MB together: the oldest copy of a file goes first', async () => {
+    const size = MAX_TOTAL_BYTES / 4
+    const { documents, left } = fill(['edited', 'paste', ...numbered('file', 3)], size)
+    await documents.write(info('new', { kind: 'file', size }), '')
+    expect(left()).toEqual(['edited', 'paste', 'file 1', 'file 2', 'new'])
+  })
+
+  it('keep the last version of a document that has become too large', async () => {
+    const { documents } = fill(['paste'])
+    expect(await documents.write(info('paste', { size: MAX_DOCUMENT_BYTES + 1 }), 'large')).toBe('too-large')
+    expect((await documents.read('paste'))?.content).toBe('paste')
+  })
+
+  it.each([
+    [40, ['edited', 'paste 0', 'paste 1', 'file 1', 'new']],
+    [120, ['edited', 'paste 1', 'new']],
+    [160, ['edited', 'new']],
+    [161, ['edited', 'paste 0', 'paste 1', 'file 0', 'file 1']],
+  ])('give way to %i bytes in a full storage, and leave %j', async (size, expected) => {
+    const { storage, documents, left } = fill(['edited', ...numbered('paste', 2), ...numbered('file', 2)])
+    storage.quota = 200
+    expect(await documents.write(info('new', { size }), '')).toBe(expected.includes('new') ? 'stored' : 'no-room')
+    expect(left()).toEqual(expected)
+  })
+
+  it.each([1, 3, 500])('all stay, %i of them, however often a file does not fit', async (count) => {
+    const { storage, documents, left } = fill(numbered('paste', count))
+    storage.quota = 3e6
+    for (const id of numbered('file', 4))
+      expect(await documents.write(info(id, { kind: 'file', size: 6e6 }), '')).toBe('no-room')
+    expect(left()).toHaveLength(count)
+  })
+
+  it('do not give way to each keystroke where that has not helped', async () => {
+    const { storage, documents, left } = fill(numbered('paste', 8))
+    storage.quota = 0
+    for (let i = 0; i < 8; i++) expect(await documents.write(info('new'), '')).toBe('no-room')
+    expect(left()).toHaveLength(7)
   })
 
   it('are an empty list if the browser denies the storage, and nothing rejects', async () => {
@@ -87,7 +112,7 @@ describe('stored documents', () => {
     const documents = createStoredDocuments({ list: denied, read: denied, write: denied, remove: denied })
     expect(await documents.list()).toEqual([])
     expect(await documents.read('a')).toBeUndefined()
-    expect(await documents.write(info('a'), 'content')).toBe(false)
+    expect(await documents.write(info('a'), 'content')).toBe('unavailable')
     await expect(documents.remove(['a'])).resolves.toBeUndefined()
   })
 })

@@ -1,21 +1,28 @@
 /** Document storage in memory, for tests. */
-import type { StoredInfo, DocumentStorage } from '../document/stored-documents.ts'
+import { sumOf } from '../../codec/index.ts'
+import type { DocumentStorage, FoundInfo } from '../document/stored-documents.ts'
 
-/** Holds at most `maxDocuments`. Writing another one fails as it does when the browser's quota is exceeded. */
-export function createMemoryStorage(): DocumentStorage & { maxDocuments: number } {
-  const held = new Map<string, { readonly info: StoredInfo; readonly content: unknown }>()
-  const storage = {
-    maxDocuments: Infinity,
+export interface MemoryStorage extends DocumentStorage {
+  /** In bytes. As in Chromium, a write needs room beside the version that it replaces. */
+  quota: number
+  readonly held: Map<string, { readonly info: FoundInfo; readonly content: unknown }>
+}
+
+export function createMemoryStorage(): MemoryStorage {
+  const held: MemoryStorage['held'] = new Map()
+  const storage: MemoryStorage = {
+    quota: Infinity,
+    held,
     list: () => Promise.resolve([...held.values()].map(({ info }) => info)),
-    read: (id: string) => Promise.resolve(held.get(id)?.content),
-    write(info: StoredInfo, content: unknown) {
-      if (!held.has(info.id) && held.size >= storage.maxDocuments)
+    read: (id) => Promise.resolve(held.get(id)?.content),
+    write(info, content) {
+      if (sumOf([...held.values()], (one) => one.info.size ?? 0) + info.size > storage.quota)
         return Promise.reject(new DOMException('No room', 'QuotaExceededError'))
       held.set(info.id, { info, content: structuredClone(content) })
       return Promise.resolve()
     },
-    remove(ids: readonly string[]) {
-      for (const id of ids) held.delete(id)
+    remove(ids, isUnwanted = () => true) {
+      for (const id of ids) if (held.has(id) && isUnwanted(held.get(id)!.info)) held.delete(id)
       return Promise.resolve()
     },
   }

@@ -1,5 +1,7 @@
 /** Remembers the files of each conversation: as references in this tab, and small ones as stored documents too. */
+import { createStore } from 'zustand/vanilla'
 import { formatNumber } from '../../../codec/index.ts'
+import type { WriteFailure } from '../../document/stored-documents.ts'
 import { type ConversationState, MAX_STORED_FILE_BYTES } from '../../workers/conversation/types.ts'
 import { storedDocuments } from '../recent/site-storage.ts'
 import { captureHref } from './samples.ts'
@@ -18,25 +20,29 @@ async function readStoredFiles(document: string): Promise<readonly File[] | unde
   return Array.isArray(files) && files.every((file) => file instanceof File) ? files : undefined
 }
 
+export const hasFiles = (document = ''): boolean => opened.has(document)
+
 export const rememberFiles = (document: string, files: readonly File[]): void => void opened.set(document, files)
 
+/** Why files could not be stored, for those of the last attempt. */
+export const storeFailure = createStore<{ readonly files?: readonly File[]; readonly cause?: WriteFailure }>()(
+  () => ({}),
+)
+
 /** Stores the files of a document once all are read and analysed, unless they hold passwords, tokens or TLS keys. */
-export function storeFiles(
+export async function storeFiles(
   document: string,
   { name, size, exchanges, hasSecrets, hasKeys, phase, log, coverage }: ConversationState,
-): void {
+): Promise<void> {
   const files = opened.get(document)
-  if (
-    !files ||
-    phase !== 'done' ||
-    hasSecrets ||
-    'unreadable-file' in coverage.skipped ||
-    hasKeys === true ||
-    size > MAX_STORED_FILE_BYTES ||
-    bundledFiles.has(files)
-  )
-    return
+  const isWhole = phase === 'done' && !('unreadable-file' in coverage.skipped)
+  if (!files || !isWhole || hasSecrets || hasKeys === true || bundledFiles.has(files)) return
+  if (size > MAX_STORED_FILE_BYTES) return storeFailure.setState({ files, cause: 'too-large' })
+  const known = await storedDocuments.find(document)
+  // A second copy would need room again. And `wirescope serve` can have served a text, now edited, at this URL.
+  if (typeof known === 'object' && (known.kind === 'edited' || (known.title === name && known.size === size))) return
   const about = log ? 'Log files' : `${formatNumber(exchanges)} exchanges`
-  const info = { id: document, href: captureHref(name), title: name, about }
-  void storedDocuments.write({ ...info, size, changedAt: Date.now() }, { files })
+  const info = { id: document, href: captureHref(name), title: name, about, size, kind: 'file' } as const
+  const result = await storedDocuments.write({ ...info, changedAt: Date.now() }, { files })
+  storeFailure.setState(result === 'stored' ? {} : { files, cause: result }, true)
 }

@@ -20,8 +20,8 @@ export function activate(paste: Paste): void {
 }
 
 /** Starts reading the first input of a paste, which cannot be undone. */
-export function startPaste(input: string | File, paste = new Paste()): Paste {
-  paste.change({ input, pasted: 'all' })
+export function startPaste(input: string | File, paste = new Paste(), isTyped = false): Paste {
+  paste.change({ input, pasted: 'all', isEdited: isTyped })
   paste.history.clear()
   activate(paste)
   return paste
@@ -29,4 +29,4 @@ export function startPaste(input: string | File, paste = new Paste()): Paste {
 
 /** Goes to the paste page with a new paste. `isTyping`: the user continues in its box. */
 export const openPaste = (input: string | File, isTyping = false): void =>
-  navigate(PASTE_HREF, { paste: startPaste(input), isTyping })
+  navigate(PASTE_HREF, { paste: startPaste(input, new Paste(), isTyping), isTyping })

@@ -11,6 +11,7 @@ import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { InputForm, Range } from '../../../codec/index.ts'
+import type { SaveResult } from '../../document/autosave.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { createHistory, type UndoHistory } from '../../document/history.ts'
 import { schemaStore } from '../../document/schema-store.ts'
@@ -47,6 +48,8 @@ export interface Pasted extends PasteSelection {
   readonly part: Range | null
   /** Whether the text was pasted in place of another, whose edits then do not apply to it. */
   readonly isNew: boolean
+  /** Whether the input has changes by the user, and so exists nowhere else. The frames' documents can have more. */
+  readonly isEdited: boolean
   readonly status: 'empty' | 'reading' | 'read' | 'stopped' | 'failed'
   /** Why reading failed, as a sentence. */
   readonly failure: string
@@ -76,6 +79,8 @@ export interface PasteChange extends Partial<Pick<Pasted, 'form' | 'part'>> {
   readonly pasted?: Range | 'all' | undefined
   /** Keystrokes without a pause are one undo step. */
   readonly isKeystroke?: boolean
+  /** For an input in place of all the text: whether the user has made it. */
+  readonly isEdited?: boolean
 }
 
 const EMPTY: Pasted = {
@@ -85,6 +90,7 @@ const EMPTY: Pasted = {
   linkedForm: null,
   part: null,
   isNew: false,
+  isEdited: false,
   status: 'empty',
   failure: '',
   found: null,
@@ -95,8 +101,8 @@ const EMPTY: Pasted = {
 const NO_LAST_CHANGE = { lastRead: null, isTyped: false, pastedFrames: 0, discarded: undefined }
 
 function toPasted(state: Pasted): Pasted {
-  const { text, file, form, linkedForm, part, isNew, status, failure, found, selected, selectedError } = state
-  return { text, file, form, linkedForm, part, isNew, status, failure, found, selected, selectedError }
+  const { text, file, form, linkedForm, part, isNew, isEdited, status, failure, found, selected, selectedError } = state
+  return { text, file, form, linkedForm, part, isNew, isEdited, status, failure, found, selected, selectedError }
 }
 
 export class Paste {
@@ -110,6 +116,8 @@ export class Paste {
     redo: () => this.#takeStep(this.#steps.redo),
   }
   readonly documents = new FrameDocuments(this.history, (document) => this.#onEdit(document))
+  /** The result of the last write to the storage. The page that stores the paste sets it. */
+  readonly saved = createStore<SaveResult | undefined>()(() => undefined)
   readonly #shownTexts = new WeakMap<InputResult, { readonly revision: number; readonly shown: ShownText }>()
   #timer: ReturnType<typeof setTimeout> | undefined
   /** A brief read is not aborted by a keystroke, because it ends sooner than a new worker would start. */
@@ -155,6 +163,10 @@ export class Paste {
     else this.#read()
   }
 
+  hasEdits({ isEdited, found }: Pasted = this.state): boolean {
+    return isEdited || found?.frames.some(this.documents.isEdited) === true
+  }
+
   source(): Pasted {
     return toPasted(this.state)
   }
@@ -173,10 +185,14 @@ export class Paste {
   }
 
   /** Starts with one frame that comes from elsewhere in the page, with no text. */
-  restoreFrame(frame: FoundFrame): void {
+  restoreFrame(frame: FoundFrame, isEdited = false): void {
     const parsed = { form: 'hex', chunks: [], skipped: [], alternatives: [] } as const
     const items = [{ kind: 'frame', index: 0, count: 1, ranges: [], rank: 0 }] as const
-    this.restore({ status: 'read', found: { parsed, frames: [frame], items, refused: [], hasSecrets: false } })
+    this.restore({
+      status: 'read',
+      isEdited,
+      found: { parsed, frames: [frame], items, refused: [], hasSecrets: false },
+    })
   }
 
   /** For a return to the paste: forgets what its last change did. */
@@ -304,7 +320,14 @@ function applyChange(before: Pasted, inBox: ShownText, change: PasteChange) {
   const [moved] = moveRanges(before.part && !pasted ? [inBox.move(before.part)] : [], inBox.text, text)
   const { form = pasted ? null : before.form, part = moved && moved.end > moved.start ? moved : null } = change
   const linkedForm = change.input === undefined ? before.linkedForm : null
-  return { text, file, form, linkedForm, part, isNew: pasted === 'all' }
+  return { text, file, form, linkedForm, part, isNew: pasted === 'all', isEdited: hasOwnText(before, text, change) }
+}
+
+/** Whether the next text has more than pastes that follow each other. The box writes the frames' edits into it. */
+function hasOwnText(before: Pasted, text: string, { pasted, isEdited = false }: PasteChange): boolean {
+  if (pasted === 'all') return isEdited
+  const rest = pasted ? text.slice(0, pasted.start) + text.slice(pasted.end) : text
+  return before.isEdited || rest !== before.text
 }
 
 const Context = createContext<Paste | undefined>(undefined)

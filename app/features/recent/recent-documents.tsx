@@ -21,6 +21,9 @@ function formatAge(milliseconds: number): string {
   return new Intl.RelativeTimeFormat('en').format(-Math.floor(milliseconds / length), unit)
 }
 
+/** The editor's documents say themselves what was edited. */
+const isMarked = ({ kind, about }: StoredInfo): boolean => kind === 'edited' && !about.endsWith(' edited')
+
 const FIRST_LISTED_COUNT = 5
 
 /** Renders nothing if no document is stored. */
@@ -53,7 +56,7 @@ export function RecentDocuments() {
             <a href={storedDocumentHref(info.href, info.id)}>
               <b translate="no">{info.title}</b>
               <span className="recent-about" translate="no">
-                {info.about}
+                {isMarked(info) ? `${info.about}, edited` : info.about}
               </span>
               <span>{`${formatNumber(info.size)} bytes stored`}</span>
               <time dateTime={new Date(info.changedAt).toISOString()}>{formatAge(now - info.changedAt)}</time>
@@ -65,7 +68,9 @@ export function RecentDocuments() {
       {!showsAll && stored.length > FIRST_LISTED_COUNT && (
         <Button variant="line" onClick={() => setShowsAll(true)}>{`Show all ${stored.length}`}</Button>
       )}
-      <p className="recent-note">These documents are stored only in this browser, for 30 days after the last change.</p>
+      <p className="recent-note">
+        Only this browser keeps them: edited ones until you remove them, others for up to 30 days.
+      </p>
     </section>
   )
 }

@@ -13,6 +13,7 @@ import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import { findNotice } from './notice.ts'
 import { ExchangeProvider, useDerived, useExchange, useExchangeState, useVersion } from './exchange.ts'
 import { followForCompare } from './compare-handover.ts'
+import { describeUnstored } from '../../features/recent/storage-note.ts'
 import { followVersion } from './follow-version.ts'
 import { beginExchange, syncUrl } from './sync-url.ts'
 import { ExchangePane, useSides } from './pane.tsx'
@@ -26,10 +27,12 @@ function PageNotice() {
   const { store } = useExchange()
   const notice = useDerived(findNotice)
   const dismiss = (): void => store.setState(({ conversions }) => ({ dismissed: conversions, linkNotice: undefined }))
-  const hasSecrets = useExchangeState((state) => state.hasSecrets)
+  const unstored = useExchangeState(({ saved, hasSecrets }) =>
+    describeUnstored(saved, hasSecrets, 'To keep your edits, choose Share.'),
+  )
   return (
     <>
-      {hasSecrets && <p className="secrets-note">Not added to recent documents: it holds a password or a token.</p>}
+      {unstored && <p className="secrets-note">{unstored}</p>}
       <Notice text={notice} onDismiss={dismiss} />
     </>
   )

@@ -163,7 +163,7 @@ export function autosaveExchange(
       note()
       return document
     },
-    onWritten: (isStored) => exchange.store.setState({ isStored }),
+    onWritten: (saved) => exchange.store.setState({ saved, isStored: saved === 'stored' }),
   })
   if (restored) exchange.store.setState({ isStored: true })
   const onChange = (): void => {
@@ -224,6 +224,7 @@ export function createSnapshot(exchange: EditorExchange): DocumentSnapshot | nul
     title: `${name} v${version}`,
     about: `${edited.join(' and ')} edited`,
     size: size + basis.size,
+    kind: 'edited',
     content,
   }
 }

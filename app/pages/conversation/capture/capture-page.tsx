@@ -191,7 +191,7 @@ export function CapturePage({ visit, paste }: CapturePageProps) {
   const isDone = state?.phase === 'done'
   useEffect(() => {
     const { state: now } = captureConversation.store.getState()
-    if (opened === visit && isDone && now) storeFiles(visit.document, now)
+    if (opened === visit && isDone && now) void storeFiles(visit.document, now)
   }, [visit, opened, isDone])
   const name = state?.name
   useEffect(() => {

@@ -1,7 +1,10 @@
 /** The head of the list of a file: what was read, how far it is, and what was left out. */
 import { type ReactNode, useEffect, useRef } from 'react'
+import { useStore } from 'zustand'
 import { formatCount, formatDuration, visibleText } from '../../../../codec/index.ts'
-import { useConversation } from '../../../features/conversation/conversation-store.ts'
+import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
+import { storeFailure } from '../../../features/conversation/stored-files.ts'
+import { describeUnstored } from '../../../features/recent/storage-note.ts'
 import { FRONT_HREF, navigate } from '../../../routing/router.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
@@ -50,6 +53,8 @@ export function FileHead({ state, parts, source }: FileHeadProps) {
   // They say which of the listed records a consumer would not get.
   const hasFewLogNotes = state.log !== undefined && state.remarks.length <= MAX_OPEN_NOTES
   const lacksFiles = 'unreadable-file' in state.coverage.skipped
+  const files = useConversationState((open) => open.files)
+  const failure = useStore(storeFailure, (last) => (last.files === files ? last.cause : undefined))
   const title = useRef<HTMLHeadingElement>(null)
   // The heading mounts after the page has tried to focus it, so it takes the focus itself.
   useEffect(() => {
@@ -116,6 +121,7 @@ export function FileHead({ state, parts, source }: FileHeadProps) {
       {(hasSecrets || hasKeys) && phase === 'done' && !source && (
         <p className="list-note">{`Not added to recent documents: it holds ${hasKeys ? 'session keys' : 'a password or a token'}`}</p>
       )}
+      {failure && <p className="list-note">{describeUnstored(failure, false, 'Keep the file, to open it again.')}</p>}
     </>
   )
 }

@@ -1,13 +1,13 @@
-/** The changes of the box's text: a keystroke, a new text, a paste that gets a line of its own, and Update text. */
+/** The changes of the box's text: a keystroke, a new text, and a paste that gets a line of its own. */
 import { flushSync } from 'react-dom'
-import { hexText, looksLikeSchema, type Range } from '../../../../codec/index.ts'
-import { acceptInput, MAX_HEX_TEXT_BYTES, withLineFeeds } from '../../../features/paste/accept-input.ts'
+import { looksLikeSchema, type Range } from '../../../../codec/index.ts'
+import { acceptInput, withLineFeeds } from '../../../features/paste/accept-input.ts'
+import { openPaste } from '../../../features/paste/active-paste.ts'
 import type { Paste } from '../../../features/paste/paste.ts'
 import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
 import { findChange, isRetyped } from '../../../features/paste/text-change.ts'
 import { bufferKeys } from '../../../ui/input-buffer.ts'
 import { viewStore } from '../../../ui/view-store.ts'
-import type { PasteItem } from '../../../workers/paste-types.ts'
 import { holdsFrame } from '../../../workers/run-job.ts'
 
 /** The hex of the shortest frame. Less is a part of what is there. */
@@ -113,11 +113,15 @@ export function appendLines(paste: Paste, lines: string): void {
   insertText(paste, (text.endsWith('\n') ? '' : '\n') + lines, text.length)
 }
 
-/** Opens files. One that holds bytes or a text replaces the box's text, as a step that can be undone. */
+/**
+ * Opens files. One that holds bytes or a text replaces the box's text, as a step that can be undone. Edits would not
+ * survive that and a reload, so beside them it becomes a new paste.
+ */
 export function replaceByFiles(paste: Paste, files: readonly File[]): Promise<void> {
   return acceptInput(files, (input) => {
     viewStore.getState().openDialog(null)
-    paste.change({ input, pasted: 'all' })
+    if (paste.hasEdits()) openPaste(input)
+    else paste.change({ input, pasted: 'all' })
   })
 }
 
@@ -127,32 +131,4 @@ export function appendText(paste: Paste, pasted: string): boolean {
   if (text.trim() === '' || found?.items.length === 0 || looksLikeSchema(pasted)) return false
   appendLines(paste, withLineFeeds(pasted))
   return true
-}
-
-const isError = ({ kind }: PasteItem): boolean => kind === 'error'
-
-/** Writes each frame with its edits as a line of hex. The lines of error messages stay, and other lines become comments. */
-export function writeFramesAsHex(paste: Paste): void {
-  const { text, found, linesOf } = paste.showText()
-  if (!found) return
-  const frames = found.frames.map(paste.documents.bytesOf)
-  if (frames.reduce((sum, { length }) => sum + length, 0) > MAX_HEX_TEXT_BYTES) {
-    const parts = frames.map((bytes) => new Uint8Array(bytes))
-    return paste.change({ input: new File(parts, 'Edited bytes'), pasted: 'all' })
-  }
-  const lines = text.split('\n')
-  const written = lines.map((line) => (/\w/.test(line) ? [line.replace(/^(?!\s*#)/, '# ')] : []))
-  const [errors, withBytes] = [found.items.filter(isError), found.items.filter((item) => !isError(item))]
-  for (const item of [...withBytes, ...errors])
-    for (const [first, last] of item.ranges.map(linesOf))
-      for (let line = first - 1; line < last; line++) written[line] = isError(item) ? [lines[line]!] : []
-  for (const {
-    index,
-    count,
-    ranges: [range],
-  } of withBytes) {
-    const hex = frames.slice(index, index + count).map((bytes) => hexText(bytes))
-    written[range ? linesOf(range)[0] - 1 : 0]!.push(hex.join('\n'))
-  }
-  paste.change({ input: written.flat().join('\n'), form: null, part: null })
 }

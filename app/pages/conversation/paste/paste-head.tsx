@@ -15,9 +15,10 @@ import type { FoundFrame, InputResult } from '../../../workers/paste-types.ts'
 import { OtherCandidates } from '../other-candidates.tsx'
 import { describeErrorSource, describeSource, hasList, nameFound, nameUnread } from './describe-paste.ts'
 import { ClientChoice, useChosenClient } from './errors/client-choice.tsx'
-import { replaceByFiles, writeFramesAsHex } from './insert-text.ts'
+import { replaceByFiles } from './insert-text.ts'
 import { isLinkedSpec } from './linked-paste.ts'
 import { goToConversation, isConversation } from './open-conversation.ts'
+import { updateText } from './update-text.ts'
 import './paste-head.css'
 
 interface PasteHeadProps {
@@ -56,10 +57,7 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
     paste.change({ part: null, form: null })
     showPasteBox()
   }
-  const writeBack = (): void => {
-    writeFramesAsHex(paste)
-    showPasteBox()
-  }
+  const writeBack = (): void => void updateText(paste).then(showPasteBox)
   return (
     <div className="paste-head">
       <h1 tabIndex={-1} translate={shown?.found ? 'no' : undefined}>

@@ -10,8 +10,9 @@ import { newId } from '../../../routing/router.ts'
 import { flushWrites } from '../../../ui/flush-writes.ts'
 import { diagnoseFrame, readInput } from '../../../workers/engine.ts'
 import { nameFound } from './describe-paste.ts'
-import { appendText, changeText, writeFramesAsHex } from './insert-text.ts'
+import { appendText, changeText } from './insert-text.ts'
 import { pasteOf, syncPaste } from './stored-paste.ts'
+import { updateText } from './update-text.ts'
 
 const example = (name: string, side: 'request' | 'response', version: number) =>
   hexEncode(exampleFrame(getApi(name)!, side, version), ' ')
@@ -110,9 +111,11 @@ async function expectAgreement(): Promise<void> {
 beforeEach(() => {
   const stored = new Map<string, Awaited<ReturnType<typeof storedDocuments.read>>>()
   vi.spyOn(storedDocuments, 'read').mockImplementation((id) => Promise.resolve(stored.get(id)))
-  vi.spyOn(storedDocuments, 'write').mockImplementation((info, content) =>
-    Promise.resolve(stored.set(info.id, { info, content }).has(info.id)),
-  )
+  vi.spyOn(storedDocuments, 'write').mockImplementation((info, content) => {
+    stored.set(info.id, { info, content })
+    return Promise.resolve('stored')
+  })
+  vi.spyOn(storedDocuments, 'find').mockResolvedValue(undefined)
   // The test opens a document again without a reload, which would release its lock.
   vi.stubGlobal('navigator', {
     locks: { request: (_name: string, _how: object, hold: (lock: object) => unknown) => hold({}) },
@@ -147,7 +150,7 @@ const listFrames = () => state().found?.frames.map((frame) => hexEncode(open.doc
 it('undoes and redoes all actions in their order, whichever frame is selected', async () => {
   const paste = (n: number) => appendText(open, TEXTS[n % TEXTS.length]!)
   const literal = (n: number) => appendText(open, `b'${TEXTS[n % 2 === 0 ? 0 : 2]!.replace(/../g, '\\x$&')}'`)
-  const actions = { ...ACTIONS, paste, literal, update: () => writeFramesAsHex(open) }
+  const actions = { ...ACTIONS, paste, literal, update: () => updateText(open) }
   const action = fc.tuple(
     fc.constantFrom('replace', 'paste', 'literal', 'select', 'fix', 'edit', 'update', 'back'),
     fc.nat(11),
@@ -191,6 +194,30 @@ it('undoes and redoes all actions in their order, whichever frame is selected', 
 
 const hello = (id: string): string => `0000000b001200000000000${id}000163`
 
+it.each([
+  ['', 'paste'],
+  ['paste select reload', 'paste'],
+  ['fix', 'edited'],
+  ['fix undo', 'paste'],
+  ['fix paste', 'edited'],
+  ['fix update reload paste', 'edited'],
+  ['type', 'edited'],
+  ['type undo', 'paste'],
+  ['type reload paste', 'edited'],
+  ['type replace', 'paste'],
+  ['type replace undo', 'edited'],
+])('stores a paste after "%s" as %s', async (names, kind) => {
+  const actions = { ...ACTIONS, update: () => updateText(open) }
+  await visit(newId(), false)
+  for (const name of `replace ${names}`.trim().split(' ')) {
+    await actions[name as keyof typeof actions](0)
+    open.history.endRun()
+    await open.settled()
+  }
+  await flushWrites()
+  expect((await storedDocuments.read(documentId))!.info.kind).toBe(kind)
+})
+
 // Each digit is a frame. An edit is its stored index, the frame that was there, and what that became.
 it.each([
   ['12', ['028'], '18', 1],
@@ -207,7 +234,7 @@ it.each([
     spec: { format: 'size+header+body', side: 'request', apiKey: 18, version: 0 },
     formats: new Map(),
   }))
-  const info = { id: newId(), href: 'decode/', title: '', about: '', size: 0, changedAt: 0 }
+  const info = { id: newId(), href: 'decode/', title: '', about: '', size: 0, changedAt: 0, kind: 'edited' } as const
   const input = new Blob([Array.from(frames, hello).join('\n')])
   await storedDocuments.write(info, { input, form: null, selected: edited[0]!.index, edited })
   await visit(info.id, true)

@@ -24,7 +24,7 @@ import { goToConversation, isConversation, openConversation } from './open-conve
 import { PasteHead } from './paste-head.tsx'
 import { BoxFoot, Introduction, StartingPoints } from './paste-start.tsx'
 import { SelectedFrame } from './selected-frame.tsx'
-import { pasteOf, startsEmpty, syncPaste } from './stored-paste.ts'
+import { pasteOf, startsEmpty, syncPaste, useUnstoredNote } from './stored-paste.ts'
 import { TextEditor } from './text-editor.tsx'
 import { TextWithoutBytes } from './text-without-bytes.tsx'
 import { forgetOldAnnouncements } from './use-announcement.ts'
@@ -204,7 +204,7 @@ function TextView({ lacksText, isTyping }: TextViewProps) {
 
 function Notes({ showsBytes }: { readonly showsBytes: boolean }) {
   const paste = usePaste()
-  const hasSecrets = usePasteState(({ found }) => paste.documents.secrecyOf(found) === 'secret')
+  const unstored = useUnstoredNote()
   const hasDiscarded = usePasteState(({ discarded }) => discarded !== undefined)
   const undo = (): void => {
     paste.undoDiscarding()
@@ -221,7 +221,7 @@ function Notes({ showsBytes }: { readonly showsBytes: boolean }) {
         </p>
       )}
       <InputNotes showsBytes={showsBytes} />
-      {hasSecrets && <p className="paste-note">Not added to recent documents: it holds a password or a token.</p>}
+      {unstored && <p className="paste-note">{unstored}</p>}
     </div>
   )
 }

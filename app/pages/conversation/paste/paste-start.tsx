@@ -51,7 +51,9 @@ export function BoxFoot() {
         <FileButton variant="line" label="A file with bytes" onFiles={(files) => void replaceByFiles(paste, files)}>
           Choose files
         </FileButton>
-        <span className="paste-drop">Nothing is uploaded. Only this browser stores what you paste, for 30 days.</span>
+        <span className="paste-drop">
+          Nothing is uploaded. This browser keeps pastes for up to 30 days, and edits until you remove them.
+        </span>
         <a href="manual/get-the-bytes/">How to get the bytes</a>
       </div>
     </>

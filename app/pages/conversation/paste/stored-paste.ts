@@ -1,12 +1,14 @@
 /** Preserves a paste and its edits: in memory while the user visits other pages, and in the browser's storage. */
+import { useStore } from 'zustand'
 import { formatNumber, formatQuantity, specLabel, sumOf, visibleText } from '../../../../codec/index.ts'
 import { createAutosave, type DocumentSnapshot } from '../../../document/autosave.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { claimDocument, storedDocuments } from '../../../features/recent/site-storage.ts'
 import { renameDocument } from '../../../features/recent/open-documents.ts'
+import { describeUnstored } from '../../../features/recent/storage-note.ts'
 import { activate } from '../../../features/paste/active-paste.ts'
 import { findSelectedItem } from '../../../features/paste/paste-items.ts'
-import { Paste, type Pasted } from '../../../features/paste/paste.ts'
+import { Paste, type Pasted, usePaste, usePasteState } from '../../../features/paste/paste.ts'
 import { reloadSample } from '../../../features/paste/samples.ts'
 import { isRetyped } from '../../../features/paste/text-change.ts'
 import { PASTE_HREF, type Visit } from '../../../routing/router.ts'
@@ -75,6 +77,16 @@ export function syncPaste(paste: Paste, visit: Visit, onReady: () => void, onRea
   }
 }
 
+/** What the page says if the paste is not stored; otherwise empty. */
+export function useUnstoredNote(): string {
+  const paste = usePaste()
+  const hasSecrets = usePasteState(({ found }) => paste.documents.secrecyOf(found) === 'secret')
+  const remedy = usePasteState(({ text }) =>
+    text === '' ? 'To keep it, choose Share.' : 'To keep it, copy the text, or choose Share for a frame.',
+  )
+  return describeUnstored(useStore(paste.saved), hasSecrets, remedy)
+}
+
 /** Whether the visit shows what the prerendered page does. */
 export const startsEmpty = ({ id, isReturn, handover }: Visit): boolean =>
   id === 0 && !isReturn && !handover.paste && !findUrlBytes()
@@ -122,6 +134,7 @@ function createOpenPaste(paste: Paste, first: string, readAt: number | undefined
         open.set(document, one)
         return document
       },
+      onWritten: (result) => paste.saved.setState(result),
     }),
   }
   paste.store.subscribe((now) => {
@@ -161,6 +174,7 @@ function createSnapshot({ paste, field }: OpenPaste, pasted: Pasted): DocumentSn
     title: frames.length > 0 ? 'Pasted bytes' : 'Pasted text',
     about: describeContent(found),
     size: measureInput(input) + sumOf(edited, ({ bytes }) => bytes.length),
+    kind: paste.hasEdits(pasted) ? 'edited' : file ? 'file' : 'paste',
     content,
   }
 }
@@ -206,10 +220,11 @@ async function restorePaste(
     return undefined
   }
   const { input, form, linkedForm = null, part = null } = content
-  const restoreText = (text: string): void => paste.restore({ status: 'reading', form, linkedForm, part, text })
+  const start = { status: 'reading', form, isEdited: stored.info.kind === 'edited' } as const
+  const restoreText = (text: string): void => paste.restore({ ...start, linkedForm, part, text })
   if (typeof input === 'string') restoreText(input)
-  else if (!(input instanceof Blob)) paste.restoreFrame(input)
-  else if (input instanceof File) paste.restore({ status: 'reading', form, file: input })
+  else if (!(input instanceof Blob)) paste.restoreFrame(input, start.isEdited)
+  else if (input instanceof File) paste.restore({ ...start, file: input })
   else restoreText(await input.text())
   onReady()
   const { text } = paste.state
