@@ -209,3 +209,14 @@ it.each(['java-client', 'clients/failing-clients'])(
     await fc.assert(property, { numRuns: runs(20) })
   },
 )
+
+it.each(['consumer/unreachable-address', 'consumer/unreachable-host'])(
+  'finds the same in a pcapng copy of %s',
+  async (name) => {
+    const listFindings = async (input: Uint8Array) =>
+      (await summaryOf(input)).findings.map(({ id, severity, count }) => [id, severity, count])
+    const { bytes } = await runWith(['frames', '-f', 'pcapng'], capture(name))
+    expect(await listFindings(bytes)).toEqual(await listFindings(capture(name)))
+    expect(String(await listFindings(bytes))).toContain('unreachable')
+  },
+)

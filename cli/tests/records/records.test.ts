@@ -195,6 +195,16 @@ describe('a segment', () => {
     for (const bytes of [fetch, produce]) expect((await list([], bytes.subarray(0, -5))).status).toBe(1)
   })
 
+  it('leaves plain numbers in CSV as they are, but no formula that begins with one', async () => {
+    const [numbers, formulas] = [
+      ['-5', '-0.25', '-1.5e-7', '+7', '-9007199254740993'],
+      ['-2+3+A1', '-5-', '-', '-e1'],
+    ]
+    const bytes = await encodeRecords([{ records: [...numbers, ...formulas].map(textRecord) }])
+    const { out } = await run(['records', SEGMENT, '-f', 'csv'], bytes)
+    for (const cell of [...numbers, ...formulas.map((one) => `'${one}`)]) expect(out).toContain(`,,${cell},`)
+  })
+
   it('keeps CSV cells from becoming formulas, and long numbers exact', async () => {
     const bytes = await encodeRecords([
       { records: ['=1+1', '@a', ' -2', 'a,"b"', '{\n"n": 9007199254740993}'].map(textRecord) },

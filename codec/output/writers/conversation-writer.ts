@@ -89,6 +89,8 @@ export class ConversationWriter {
   /** How many of the late names came before anything was filtered without them. */
   #timelyNames = 0
   #hasMatches = false
+  #writtenFrames = 0
+  readonly #writtenAttempts = new Set<number>()
   #notes: ConversationNotes | undefined
   #parts: Uint8Array[] = []
   #text = ''
@@ -220,9 +222,11 @@ export class ConversationWriter {
     this.#writeDecided()
   }
 
-  /** Writes a failed attempt to connect. Only pcapng can hold it. */
+  /** Writes a failed attempt to connect. Only pcapng can hold it. If no frame is left out, `end` writes them all. */
   attempt(connection: Connection): void {
-    if (this.#packets) this.#parts.push(this.#packets.attempt(connection, this.#list.start + (connection.time ?? 0)))
+    if (!this.#packets || this.#writtenAttempts.has(connection.index)) return
+    this.#writtenAttempts.add(connection.index)
+    this.#parts.push(this.#packets.attempt(connection, this.#list.start + (connection.time ?? 0)))
   }
 
   /** Writes a comment, at a time of the list. Only pcapng can hold it. */
@@ -248,7 +252,8 @@ export class ConversationWriter {
     this.#tracker?.end()
     for (const connection of this.#deferredCloses.splice(0)) this.close(connection)
     this.#writeDecided(true)
-    const { tapEnds, endTime } = this.#list
+    const { tapEnds, endTime, length } = this.#list
+    if (this.#packets && this.#writtenFrames === length) this.#completeCopy(this.#packets)
     const mark = joinMarks(this.#omissions?.drain(), tapEnds.length > 0 ? { tapEnds } : undefined)
     this.#lines?.release(() => mark)
     if (mark) this.#writeMark(mark, endTime)
@@ -308,6 +313,13 @@ export class ConversationWriter {
     write()
   }
 
+  /** Findings also rest on failed attempts to connect, and on how long the capture went on while one had no answer. */
+  #completeCopy(packets: PcapngWriter): void {
+    const { connections, start, endTime } = this.#list
+    for (const connection of connections) if (connection.failure !== undefined) this.attempt(connection)
+    if (connections.some(({ failure }) => failure === 'unanswered')) this.#parts.push(packets.extendTo(start + endTime))
+  }
+
   #writeMark(mark: UnseenMark, time: number): void {
     if (this.#packets) this.#parts.push(this.#packets.mark(mark, this.#list.start + time))
   }
@@ -349,6 +361,7 @@ export class ConversationWriter {
 
   #writeFrame({ index, bytes, gaps, position }: Frame, known = this.#options.factsOf?.(index)): void {
     const list = this.#list
+    this.#writtenFrames++
     this.#records?.learnSaved({ index, bytes, gaps })
     const { showSecrets, decompressors } = this.#options
     const secrets =

@@ -115,11 +115,14 @@ function toJson(record: ListedRecord, { apiName, stream, n }: RecordOrigin): str
   )
 }
 
+const FORMULA_START = /^[\t\n\r]|^\s*[-=+@\uff0b\uff0d\uff1d\uff20]/
+const SIGNED_NUMBER = /^[-+](?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i
+
 /** Null is an empty cell, and an empty string is `""`. An apostrophe keeps spreadsheets from evaluating a cell (OWASP). */
 function toCell(value: string | Long | null | undefined): string {
   if (typeof value !== 'string') return String(value ?? '')
   const text = escapeControls(value)
-  const safe = /^[\t\n\r]|^\s*[-=+@\uff0b\uff0d\uff1d\uff20]/.test(text) ? `'${text}` : text
+  const safe = FORMULA_START.test(text) && !SIGNED_NUMBER.test(text) ? `'${text}` : text
   return /^$|[",;\s]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe
 }
 
