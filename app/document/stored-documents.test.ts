@@ -46,11 +46,11 @@ describe('stored documents', () => {
     expect(left()).toEqual(['edited', 'pinned', 'paste'])
   })
 
-  it('of 1.7.0 get their kind from their content', async () => {
+  it('of 1.7.0 get their kind from their URL and content', async () => {
     const { storage, documents, left } = fill([])
     const contents = { exchange: { version: 3 }, fixed: { edited: [{}] }, pasted: { edited: [] }, file: { files: [] } }
     for (const [id, content] of Object.entries(contents)) {
-      const { kind: _, ...old } = info(id)
+      const { kind: _, ...old } = info(id, id === 'file' ? { href: './?capture=a.pcap' } : {})
       storage.held.set(id, { info: old, content })
     }
     expect((await documents.list()).map(({ kind }) => kind)).toEqual(['edited', 'edited', 'paste', 'file'])

@@ -170,15 +170,17 @@ function isReadable(found: FoundInfo): found is ReadableInfo {
   return [href, title, about].every((text) => typeof text === 'string') && [size, changedAt].every(Number.isFinite)
 }
 
-/** Adds the kind to documents of releases up to 1.7.0, from their content. What cannot be read may have edits. */
+/** Adds the kind to documents of releases up to 1.7.0. What cannot be read may have edits. */
 function createKindFinder(storage: DocumentStorage): (info: ReadableInfo) => Promise<StoredInfo> {
   const known = new Map<string, StoredInfo['kind']>()
-  const readKind = async ({ id, changedAt }: ReadableInfo): Promise<StoredInfo['kind']> => {
+  const readKind = async ({ id, href, changedAt }: ReadableInfo): Promise<StoredInfo['kind']> => {
+    // Chromium does not free the room of a file that the page has read.
+    if (href.includes('?capture=')) return 'file'
     const key = `${id} ${changedAt}`
     if (!known.has(key)) {
-      const { files, edited } = (await storage.read(id)) as { readonly files?: unknown; readonly edited?: unknown }
+      const { edited } = (await storage.read(id)) as { readonly edited?: unknown }
       const isPlainPaste = Array.isArray(edited) && edited.length === 0
-      known.set(key, Array.isArray(files) ? 'file' : isPlainPaste ? 'paste' : 'edited')
+      known.set(key, isPlainPaste ? 'paste' : 'edited')
     }
     return known.get(key)!
   }

@@ -119,20 +119,33 @@ test('button and keys undo pastes and the edits of all frames in their order', a
 test('a file and Update text are undone outside the box too', async ({ page }) => {
   const literal = `b'${BROKEN.replace(/../g, '\\x$&')}'`
   await paste(page, literal)
-  await fixButton(page).click()
-  await button(page, 'Update text').click()
-  await expect(reading(page)).toContainText('from hex')
   await page
     .locator('.paste-open input')
     .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from(HELLO) })
   await expectBytes(grid(page), HELLO)
   await button(page, 'Undo').click()
+  await fixButton(page).click()
+  await button(page, 'Update text').click()
+  await expect(reading(page)).toContainText('from hex')
   await title(page).click()
   await undo(page)
   await expect(box(page)).toHaveValue(literal)
   await expectBytes(grid(page), MENDED)
   await undo(page)
   await expect(verdict(page)).toContainText('Malformed')
+})
+
+test('a file that is opened over an edited paste leaves it stored', async ({ page }) => {
+  await paste(page, BROKEN)
+  await fixButton(page).click()
+  await page
+    .locator('.paste-open input')
+    .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from(HELLO) })
+  await expectBytes(grid(page), HELLO)
+  await expectStored(page, [/^Pasted bytes/, /^Pasted bytes/])
+  await page.reload()
+  await page.goBack()
+  await expectBytes(grid(page), MENDED)
 })
 
 test('a link has the chosen API, and leaves the URL when the text changes', async ({ page }) => {

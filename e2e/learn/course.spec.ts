@@ -89,3 +89,16 @@ test('the old anchor of the chapters leads to their part', async ({ page }) => {
   await expect(page.locator('#chapters').getByRole('heading')).toHaveText('The bytes')
   await expect(page.locator('#chapters')).toBeInViewport()
 })
+
+test('a lesson counts once it is read to its end, however it is left', async ({ page }) => {
+  const { href } = unitsOfKind('lesson')[0]!
+  await page.goto(href)
+  await page.getByRole('navigation', { name: 'Units' }).getByRole('link', { name: 'Next unit' }).click()
+  await page.goto('learn/')
+  await expect(progress(page)).not.toContainText('1 of')
+  await page.goto(href)
+  await page.locator('.page-end').scrollIntoViewIfNeeded()
+  await expect(page.locator('.page-end')).toContainText(`1 of ${UNITS.length} done`)
+  await page.getByRole('link', { name: 'The whole course' }).click()
+  await expect(progress(page)).toContainText(`1 of ${UNITS.length} done`)
+})

@@ -4,7 +4,7 @@ import { deflateRaw } from 'pako'
 import { encodeFrame, encodeRecords, pinVersion } from '#sources'
 import { expectStored } from '../support/stored-documents.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
-import { expectHex, openApi, row, type } from '../support/editor.ts'
+import { expectHex, openApi, row, showSide, type } from '../support/editor.ts'
 
 const request = (length: string, groupId: string): string =>
   `000000${length} 002f 0000 00000000 0000 ${groupId} 00000001 0000 00000001 00000000`
@@ -328,4 +328,24 @@ test('a document whose content is missing is not listed', async ({ page }) => {
   })
   await page.goto('')
   await expect(page.getByRole('region', { name: 'Recent documents' }).getByRole('link')).toHaveText([/^OffsetDelete/])
+})
+
+test('Values: error survives a reload, also beside an edited request, and follows a version step', async ({ page }) => {
+  const values = page.getByRole('button', { name: /^Values: / })
+  await openApi(page, 'Heartbeat', '?v=4&values=example')
+  await values.click()
+  await page
+    .getByRole('menuitem', { name: /^Error/ })
+    .or(page.getByRole('menuitemradio', { name: /^Error/ }))
+    .click()
+  await expectStored(page, [/^Heartbeat v4, response edited/])
+  await page.reload()
+  await expect(values).toHaveAccessibleName('Values: error')
+  await page.getByRole('button', { name: 'Previous version' }).click()
+  await expectStored(page, [/^Heartbeat v3, response edited/])
+  await showSide(page, 'request')
+  await editGroup(page, 'mine')
+  await expectStored(page, [/^Heartbeat v3, request and response edited/])
+  await page.reload()
+  await expect(values).toHaveAccessibleName('Values: error edited')
 })

@@ -4,7 +4,6 @@ import { currentEntry, currentUrl } from '../../routing/browser-history.ts'
 import { navigate } from '../../routing/router.ts'
 import { CAPTURE_TABS, captureConversation, type CaptureTab, type FirstView } from './conversation-store.ts'
 import { captureHref, findSample } from './samples.ts'
-import { hasFiles } from './stored-files.ts'
 
 /** What the URL of a log calls the list and its selected row. Earlier links use the names of a capture, which still work. */
 export const LOG_URL_NAMES = { tab: 'batches', row: 'batch' } as const
@@ -44,8 +43,8 @@ export function readViewFromUrl(search = new URLSearchParams(currentUrl().search
 export function openFiles(files: readonly File[], tab?: CaptureTab): void {
   const { name } = files[0]!
   // A link or a reload can wait for this file, with a filter and a selection. Those of an open file are not its own.
-  const isInUrl =
-    new URLSearchParams(currentUrl().search).get('capture') === name && !hasFiles(currentEntry()?.document)
+  const isOpen = captureConversation.store.getState().files[0]?.name === name
+  const isInUrl = !isOpen && new URLSearchParams(currentUrl().search).get('capture') === name
   // Open the files before navigating, so that the worker reads while the page is drawn.
   captureConversation.open(
     files,

@@ -20,8 +20,6 @@ async function readStoredFiles(document: string): Promise<readonly File[] | unde
   return Array.isArray(files) && files.every((file) => file instanceof File) ? files : undefined
 }
 
-export const hasFiles = (document = ''): boolean => opened.has(document)
-
 export const rememberFiles = (document: string, files: readonly File[]): void => void opened.set(document, files)
 
 /** Why files could not be stored, for those of the last attempt. */
@@ -37,7 +35,10 @@ export async function storeFiles(
   const files = opened.get(document)
   const isWhole = phase === 'done' && !('unreadable-file' in coverage.skipped)
   if (!files || !isWhole || hasSecrets || hasKeys === true || bundledFiles.has(files)) return
-  if (size > MAX_STORED_FILE_BYTES) return storeFailure.setState({ files, cause: 'too-large' })
+  if (size > MAX_STORED_FILE_BYTES) {
+    storeFailure.setState({ files, cause: 'too-large' })
+    return
+  }
   const known = await storedDocuments.find(document)
   // A second copy would need room again. And `wirescope serve` can have served a text, now edited, at this URL.
   if (typeof known === 'object' && (known.kind === 'edited' || (known.title === name && known.size === size))) return

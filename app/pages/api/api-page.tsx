@@ -26,14 +26,17 @@ import './api-page.css'
 function PageNotice() {
   const { store } = useExchange()
   const notice = useDerived(findNotice)
-  const dismiss = (): void => store.setState(({ conversions }) => ({ dismissed: conversions, linkNotice: undefined }))
-  const unstored = useExchangeState(({ saved, hasSecrets }) =>
+  const dismiss = (): void =>
+    store.setState(({ conversions }) => ({ dismissed: conversions, linkNotice: undefined, saved: undefined }))
+  const hasSecrets = useExchangeState((state) => state.hasSecrets)
+  const unstored = useExchangeState(({ saved }) =>
     describeUnstored(saved, hasSecrets, 'To keep your edits, choose Share.'),
   )
+  const text = [!hasSecrets && unstored, notice].filter(Boolean).join(' ')
   return (
     <>
-      {unstored && <p className="secrets-note">{unstored}</p>}
-      <Notice text={notice} onDismiss={dismiss} />
+      {hasSecrets && <p className="secrets-note">{unstored}</p>}
+      <Notice text={text || null} onDismiss={dismiss} />
     </>
   )
 }

@@ -10,6 +10,7 @@ import { addTopicNames, readTopicNames, type StoredTopicNames, writeTopicNames }
 import { claimDocument, storedDocuments } from '../../features/recent/site-storage.ts'
 import { noteEdited, renameDocument } from '../../features/recent/open-documents.ts'
 import { apiHref, type Visit } from '../../routing/router.ts'
+import { loadApiErrors } from '../../viewer/editors/named-values.ts'
 import { type EditorExchange, type ExchangeContent, mapSides } from './exchange.ts'
 import type { Filling } from '../../document/examples.ts'
 import { MAX_DOCUMENT_BYTES } from '../../document/stored-documents.ts'
@@ -41,6 +42,8 @@ export interface StoredExchange extends Partial<Readonly<Record<Side, StoredSide
   readonly topicNames?: StoredTopicNames
   /** Whether one undo has taken all this back, so that the page shows its start. Releases up to 1.7.0 do not read it. */
   readonly isUndone?: true
+  /** Whether the response is the one that Error has made. Releases up to 1.7.0 neither write nor read it. */
+  readonly isError?: true
 }
 
 /** The checksum of the bytes in a URL; 0 where it has none. */
@@ -100,10 +103,18 @@ export async function restoreExchange(
   const isNewest = isInUrl || isUpToDate(stored, hash, revision) || isSame(inUrl, stored, isMaskedCopy)
   if (isNewest && !isInUrl) showStored(exchange, stored)
   else if (stored.basis) addBasis(exchange, stored.basis)
+  if (isNewest && stored.isError) void markError(exchange)
   if (isNewest && stored.isUndone) exchange.history.undo()
   exchange.store.setState({ revision: Math.max(revision, stored.revision ?? 0) })
   const isOrderKnown = isNewest || stored.revision !== undefined
   return isOrderKnown ? { changedAt: found.info.changedAt, isBehind: !isNewest } : undefined
+}
+
+/** Notes that the response is Error's, so that a version step makes it anew. */
+async function markError(exchange: EditorExchange): Promise<void> {
+  const responses = new Map([[exchange.version(), exchange.response.source().bytes]])
+  const { remakeFailure: fail } = await loadApiErrors()
+  exchange.store.setState(({ error = { responses, fail } }) => ({ error }))
 }
 
 function showStored(exchange: EditorExchange, stored: StoredExchange): void {
@@ -215,6 +226,7 @@ export function createSnapshot(exchange: EditorExchange): DocumentSnapshot | nul
     filling,
     revision: exchange.store.getState().revision,
     ...(isUndone && { isUndone }),
+    ...(exchange.isError() && { isError: true }),
     ...Object.fromEntries(sides),
     ...writeTopicNames(exchange.request.topics?.names),
     ...(basis.sides.length > 0 && { basis: basis.content }),

@@ -53,7 +53,7 @@ const NO_FAILURE_TEXTS: Readonly<Record<NoFailure, string>> = {
 }
 
 async function showError(exchange: EditorExchange): Promise<void> {
-  const { failRequest } = await loadApiErrors('The error response')
+  const { failRequest, remakeFailure } = await loadApiErrors('The error response')
   const { layout, opened } = exchange.request.store.getState()
   const failed = failRequest(
     layout,
@@ -64,10 +64,7 @@ async function showError(exchange: EditorExchange): Promise<void> {
     return
   }
   const { bytes, name, path } = failed
-  exchange.fillError(bytes, (request) => {
-    const again = failRequest(request)
-    return typeof again === 'string' ? undefined : again.bytes
-  })
+  exchange.fillError(bytes, remakeFailure)
   selectionStore.getState().select(exchange.response.id, path, 'link')
   announce(`The response has the error ${name}`)
 }

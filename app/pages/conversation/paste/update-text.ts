@@ -19,7 +19,10 @@ export async function updateText(paste: Paste): Promise<void> {
   const { found } = shown
   if (!found) return
   const frames = found.frames.map(paste.documents.bytesOf)
-  if (sumOf(frames, ({ length }) => length) > MAX_HEX_TEXT_BYTES) return openAsFile(paste, frames)
+  if (sumOf(frames, ({ length }) => length) > MAX_HEX_TEXT_BYTES) {
+    openAsFile(paste, frames)
+    return
+  }
   const input = writeFramesAsHex(shown, found)
   for (const form of [undefined, 'hex'] as const) {
     const read = await readInWorker(input, form, { signal: new AbortController().signal })
@@ -27,7 +30,9 @@ export async function updateText(paste: Paste): Promise<void> {
     if (paste.showText() !== shown) return
     const isExact =
       read.frames.length === frames.length && read.frames.every(({ bytes }, i) => sameBytes(bytes, frames[i]!))
-    if (isExact) return paste.change({ input, form: form ?? null, part: null })
+    if (!isExact) continue
+    paste.change({ input, form: form ?? null, part: null })
+    return
   }
   warn(REFUSAL)
 }
