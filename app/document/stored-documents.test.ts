@@ -46,6 +46,15 @@ describe('stored documents', () => {
     expect(left()).toEqual(['edited', 'pinned', 'paste'])
   })
 
+  it('do not expire if another tab has edited them since they were listed', async () => {
+    const { storage, documents } = fill(['paste'])
+    vi.setSystemTime(NOW + 2 * RETENTION_MS)
+    const listed = documents.list()
+    await storage.write(info('paste', { kind: 'edited', changedAt: Date.now() }), 'typed')
+    expect(await listed).toEqual([])
+    expect((await documents.read('paste'))?.content).toBe('typed')
+  })
+
   it('of 1.7.0 get their kind from their URL and content', async () => {
     const { storage, documents, left } = fill([])
     const contents = { exchange: { version: 3 }, fixed: { edited: [{}] }, pasted: { edited: [] }, file: { files: [] } }
