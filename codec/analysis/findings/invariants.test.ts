@@ -240,7 +240,7 @@ it('takes the offsets of a topic that starts over for no truncation, though no f
 
 it.each([
   [null, /or raise the session timeout\.$/],
-  ['pod-0', /network problems\. A static member .* exceeded the poll interval\.$/],
+  ['pod-0', /^Find out why its heartbeats stop\.$/],
 ])('advises a silent member with the instance id %s', (groupInstanceId, advice) => {
   const scene = new Scene()
   const link = scene.connect()

@@ -84,7 +84,7 @@ it.each([
 })
 
 it.each([
-  ['log-truncated', 'error log-truncated', /lost 20 records, at offsets 100 to 119.* acks=1.* unclean\.leader/],
+  ['log-truncated', 'error log-truncated', /lost 20 records, at offsets 100 to 119.* acks=1.* Set acks to all\.$/],
   ['not-leader-after-append', 'warning duplicate-records', /likely duplicated 10 records.* leaves a gap/],
   ['fenced-after-commit', 'error producer-fenced', /had no open transaction.* outside the capture/],
   ['kafkajs-acks0', 'error acks0-connection-closed', /Set acks to -1,/],

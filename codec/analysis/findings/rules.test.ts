@@ -256,26 +256,13 @@ it('blames the lifetime that a broker has announced for a close after it', () =>
 })
 
 it.each([
-  ['producer-1', ' (batch.size)'],
-  ['sarama', ' (Producer.MaxMessageBytes)'],
-  ['shop', ''],
+  ['producer-1', 'lower batch.size'],
+  ['sarama', 'lower Producer.MaxMessageBytes'],
+  ['kafkajs', 'send smaller batches'],
 ])('gives %s advice in its own terms', (client, setting) => {
   const scene = new Scene()
   scene.connect(client).call(0, 'Produce v9', produce(ten), produced(-1, 10))
-  expect(scene.summary().findings[0]!.advice).toBe(
-    `Possible causes: a record is larger than the topic allows (max.message.bytes, message.max.bytes); the producer’s batches are larger than the topic allows${setting}.`,
-  )
-})
-
-it('gives only the causes that the API can have', () => {
-  const scene = new Scene()
-  const link = scene.connect()
-  link.call(0, 'Produce v9', produce(ten), produced(-1, 7))
-  link.call(9, 'CreateTopics v5', { topics: [{ name: 'b' }] }, { topics: [{ name: 'b', errorCode: 7 }] })
-  expect(scene.summary().findings.map(({ advice }) => advice.split('.')[0])).toEqual([
-    expect.stringMatching(/^Usual cause: a follower/),
-    expect.stringMatching(/^Usual cause: the controller/),
-  ])
+  expect(scene.summary().findings[0]!.advice).toContain(`has several records. If every record fits, ${setting}.`)
 })
 
 it('names the partition that a broker takes with it when it stops in order', () => {

@@ -216,22 +216,12 @@ it('finds a mistake behind an oddity in every partition', () => {
   expect(scene.findings()).toEqual(['warning response-mismatch', 'info response-mismatch'])
 })
 
-it.each([
-  ['producer-1', false],
-  ['consumer-g-1', true],
-  ['rdkafka', true],
-])('names allow.auto.create.topics to %s: %s', (client, isNamed) => {
-  const scene = new Scene()
-  scene.connect(client).call(0, 'Metadata v9', ASK, { topics: [{ name: 'a', errorCode: 3 }] })
-  expect(scene.summary().findings[0]!.advice.includes('allow.auto.create.topics')).toBe(isNamed)
-})
-
 it('blames no commit for STALE_MEMBER_EPOCH in OffsetFetch', () => {
   const scene = new Scene()
   const link = scene.connect()
   for (const i of times(3))
     link.call(100 * i, 'OffsetFetch v9', { groups: [{ groupId: 'g' }] }, { groups: [{ groupId: 'g', errorCode: 113 }] })
-  expect(scene.summary().findings[0]!.advice).toMatch(/^Usual cause: the member got a new epoch/)
+  expect(scene.summary().findings[0]!.advice).toMatch(/^The member's epoch is too old(?!.*commit)/)
 })
 
 it.each<[string, boolean, (link: Link, ms: number) => unknown, string]>([

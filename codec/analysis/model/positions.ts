@@ -164,6 +164,8 @@ export function addRewind(
   const { progress } = reader
   const { time } = frame
   const isReset = reader.outOfRange !== undefined
+  const { committed, lastCommit, fetcher } = progress
+  const wasCommittedLast = committed.value === offset && lastCommit > (fetcher ?? reader).position.time
   const rewind =
     progress.rewind?.offset === offset && !isReset
       ? progress.rewind
@@ -176,12 +178,10 @@ export function addRewind(
           frames: new Samples<number>(),
           restarts: 0,
           isReset,
-          before: (progress.fetcher ?? reader).position.at(),
+          isOverlap: isRestart && offset === delivered - 1 && wasCommittedLast,
+          before: (fetcher ?? reader).position.at(),
         }
-  const { committed, lastCommit, fetcher } = progress
-  const wasCommittedLast = committed.value === offset && lastCommit > (fetcher ?? reader).position.time
-  if (isRestart && rewind !== progress.rewind && offset === delivered - 1 && wasCommittedLast)
-    pushBounded((reader.fetching.overlaps ??= []), rewind)
+  if (rewind.isOverlap && rewind !== progress.rewind) pushBounded((reader.fetching.overlaps ??= []), rewind)
   progress.rewind = rewind
   rewind.end = time
   rewind.frames.add(frame.index)

@@ -134,9 +134,10 @@ it('infers an exceeded poll interval under the consumer protocol', () => {
 
 it('infers an unreachable listener without a SYN, until the client gets further', () => {
   const { send, findings } = connect()
-  for (const ms of [0, 10, 20, 30]) send(ms, 'Metadata v9')(ms + 1, { brokers: [{ host: 'kafka', port: 29_092 }] })
+  for (const ms of [0, 1000, 2000, 3000])
+    send(ms, 'Metadata v9')(ms + 1, { brokers: [{ host: 'kafka', port: 29_092 }] })
   expect(findings()).toEqual(['warning advertised-listener-unreachable'])
-  send(40, 'ListOffsets v5')
+  send(4000, 'ListOffsets v5')
   expect(findings()).toEqual([])
 })
 

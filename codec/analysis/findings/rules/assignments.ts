@@ -107,6 +107,7 @@ function describeMisassignment(
   ]
   const differ = unique([...subscriptions.values()].map(({ value }) => value.toSorted().join())).length > 1
   const isNewer = unowned.length > 0 && unowned.every(({ leader }) => leader.time > round.end)
+  const ignoresSubscriptions = differ && (foreign !== undefined || (unowned.length > 0 && !isNewer))
   const leader = round.joins.find(({ member }) => member.id === round.leaderId)?.member.session?.party
   const stale =
     isNewer && leader
@@ -124,7 +125,7 @@ function describeMisassignment(
     start: round.end,
     end: round.stableUntil,
     what: sentences(claims),
-    advice: differ
+    advice: ignoresSubscriptions
       ? `The members subscribe to different topics, which the assignor of ${nameOf(round.leaderId)} ignores. Give each application its own group id. ${NEW_GROUP_CAVEAT}`
       : stale,
     evidence: [

@@ -12,7 +12,7 @@ import type { Wait } from '../../model/waits.ts'
 import { hasCode } from '../codes.ts'
 import { type Claim, type Claims, closeOf, inFrame, openingOf, sentences, step } from '../evidence.ts'
 import { positionOf, type RuleResult, type ScopedFinding } from '../finding.ts'
-import { lostLeaderOf } from './leaders.ts'
+import { adviseOnReplicas, lostLeaderOf } from './leaders.ts'
 import {
   EFFECT_MARGIN_MICROS,
   type FindingRule,
@@ -39,7 +39,8 @@ import type { Sight } from '../../model/sight.ts'
 import { OwnMoves } from './leader-moves.ts'
 
 const CHECK_BROKER = "Check the broker's log and its host."
-const START_BROKER = 'Start the broker again. With more replicas, another broker could take over.'
+const adviseToStart = (offline: Iterable<Partition>): string =>
+  `Start the broker again.${adviseOnReplicas([...offline])}`
 
 interface JudgedOutage extends Absence {
   readonly outage: Outage
@@ -226,7 +227,7 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage, harm: HarmToW
     ...refused.map(positionOf),
   ]
   const isStillOffline = outage.offline.length > 0 && end === undefined
-  const advice = isStillOffline ? START_BROKER : CHECK_BROKER
+  const advice = isStillOffline ? adviseToStart(outage.offline) : CHECK_BROKER
   const firstEffect = Math.min(moves.start, outage.hasHandedOver || isOffline ? start - EFFECT_MARGIN_MICROS : start)
   const outcome = isOffline && end === undefined ? 'open' : 'delayed'
   return {
@@ -274,7 +275,7 @@ function describeDelisting(model: ClusterModel, delisting: Delisting, harm: Harm
   const { node, drop, time, start, end, moved, losses, stall } = delisting
   const offline = new Set(losses.map(({ partition }) => partition))
   const isStillOffline = end === undefined && [...offline].some(({ leader }) => leader.value === NO_LEADER)
-  const advice = isStillOffline ? START_BROKER : CHECK_BROKER
+  const advice = isStillOffline ? adviseToStart(offline) : CHECK_BROKER
   const isLong = stall !== undefined && lengthOf(stall) >= LONG_DELAY_MICROS
   const listings = [drop.listed, drop.frame].map((frame) => inFrame(frame, 'body.Brokers'))
   const gone = `Broker ${node} left the cluster: Metadata no longer listed it${list.hasTimes ? ` at ${formatTime(time)}` : ''}.`

@@ -1,4 +1,5 @@
 /** Connections that do not open, and closes that no other rule explains. */
+import { groupBy } from '../../../bytes/lists.ts'
 import type { FrameIndex, Micros } from '../../../conversation/units.ts'
 import { MAX_FRAME_BYTES } from '../../../layout/problem.ts'
 import { API } from '../../../catalog/api-keys.ts'
@@ -12,7 +13,16 @@ import { MAX_SHUTDOWN_MICROS, SYN_TIMEOUT_MICROS } from '../../model/outages.ts'
 import { type Session } from '../../model/parties.ts'
 import { capitalise, formatCount, formatDuration, formatSize } from '../../../bytes/quantities.ts'
 import { titleOf } from './requests.ts'
-import { allClients, failureDraft, type FindingRule, overlaps, type RuleContext, type SeenFrame } from '../rule.ts'
+import {
+  allClients,
+  failureDraft,
+  type FindingRule,
+  formatTimes,
+  LONG_DELAY_MICROS,
+  overlaps,
+  type RuleContext,
+  type SeenFrame,
+} from '../rule.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 import { isHandshake, traitsOf } from '../../api-traits.ts'
 import type { ClusterModel } from '../../model/model.ts'
@@ -22,8 +32,10 @@ import { closeOf, inFrame, openingOf, step } from '../evidence.ts'
 import { instant, spanOfAll } from '../episodes.ts'
 import { sessionAt } from '../symptom.ts'
 
-/** A client that has looked up brokers this often, and done nothing else, is stuck. */
+/** Fewer lookups without any other request are not worth a finding. */
 const MIN_LOOKUPS = 4
+/** Clients back off for about a second between attempts. */
+const MAX_BACKOFF_MICROS = 1.5e6
 const FIX_LISTENERS =
   'Set advertised.listeners to an address that this client can reach, and check that the broker is running.'
 
@@ -41,24 +53,33 @@ function hostPath(frame: SeenFrame, node: number): string | undefined {
   )?.replace(/NodeId$/, 'Host')
 }
 
-/** `mayBeReached` says that another client reaches an address that the name could stand for. */
+/** A tool that only reads metadata looks the same, so no cause is named. */
 function describeLookups(
   client: string,
   { address, path }: Advertisement,
   frames: readonly number[],
-  mayBeReached: boolean,
+  isStuck: boolean,
 ): FindingVerdict {
   return {
-    severity: mayBeReached ? 'info' : 'warning',
-    outcome: 'failed',
-    alike: allClients('likely could not resolve or reach an advertised address'),
-    what: `${client} likely cannot resolve or reach the advertised address ${address}: it looked up brokers ${String(frames.length)} times and sent nothing else.`,
-    advice: FIX_LISTENERS,
+    severity: isStuck ? 'warning' : 'info',
+    outcome: 'open',
+    alike: allClients('only looked up brokers'),
+    what: `${client} looked up brokers ${formatTimes(frames.length)} and sent nothing else. It was given the advertised address ${address}, and the capture has no response from there.`,
+    advice: '',
     evidence: [
       step('The client gets an address', `${client} is given the address ${address}.`, inFrame(frames[0]!, path)),
       step('The lookup repeats', 'The client only repeats the lookup.', inFrame(frames.at(-1)!)),
     ],
   }
+}
+
+/** Whether one connection repeats a lookup that it can read, at the pace of retries. */
+function keepsRetrying({ list, factsOf }: RuleContext, frames: readonly number[]): boolean {
+  const sound = frames.filter((frame) => !factsOf(frame).isMalformed)
+  return groupBy(sound, (frame) => list.connection(frame)).some((own) => {
+    const length = list.time(own.at(-1)!) - list.time(own[0]!)
+    return own.length >= MIN_LOOKUPS && length >= LONG_DELAY_MICROS && length < own.length * MAX_BACKOFF_MICROS
+  })
 }
 
 /** `index` is the response that gave `session` the address. */
@@ -94,7 +115,8 @@ const mayHaveWorked = (sight: Sight, { party }: Session): boolean =>
 const hasLeftCluster = ({ brokers }: ClusterModel, node: number, time: Micros): boolean =>
   brokers.delistings.some((one) => one.node === node && Math.abs(one.time - time) < MAX_SHUTDOWN_MICROS)
 
-export const advertisedListenerUnreachable: FindingRule = ({ list, model, report }) => {
+export const advertisedListenerUnreachable: FindingRule = (context) => {
+  const { list, model, report } = context
   const { parties } = model
   const advertisements = new Map<string, Advertisement>()
   const byFacts = new WeakMap<FrameFacts, Advertisement[]>()
@@ -122,7 +144,7 @@ export const advertisedListenerUnreachable: FindingRule = ({ list, model, report
         const isReached = accounted.has(client) || isUsed((a, b) => normaliseAddress(a) === normaliseAddress(b))
         return frames.length < MIN_LOOKUPS || isReached
           ? undefined
-          : describeLookups(client, all[0]!, frames, isUsed(mayBeAt))
+          : describeLookups(client, all[0]!, frames, !isUsed(mayBeAt) && keepsRetrying(context, frames))
       },
     }))
   }
@@ -307,6 +329,17 @@ function judgeDrops(
   return { start, end, isRepaired, isTooLarge, severity: isRepaired || isUnknown ? 'info' : lasting }
 }
 
+const MANY_CONNECTIONS = 10
+
+const countOpenBeside = ({ parties }: ClusterModel, { host, listener }: Session, time: Micros): number =>
+  parties.sessions.filter(
+    (one) =>
+      one.listener === listener &&
+      one.host === host &&
+      one.firstResponse < time &&
+      (one.connection.closed?.time ?? Infinity) > time,
+  ).length
+
 function describeDrops(
   model: ClusterModel,
   request: number,
@@ -319,7 +352,9 @@ function describeDrops(
     ? ` The request has ${formatSize(list.size(request))}, more than any request that got a response.`
     : ''
   const isNewConnection = request === session.first && list.apiKey(request) === API.ApiVersions
-  const limit = isNewConnection ? ' For a new connection, the cause can be max.connections.per.ip.' : ''
+  const open = isNewConnection && !isRepaired ? countOpenBeside(model, session, start) : 0
+  const limit =
+    open >= MANY_CONNECTIONS ? ` Its host had ${open} connections open there: compare max.connections.per.ip.` : ''
   const advice = isTooLarge
     ? adviseFor(session.party, SEND_LESS)
     : `The log of the broker, or of a proxy before it, has the reason.${limit}`

@@ -89,15 +89,22 @@ export const consumerLag: FindingRule = ({ model }) => ({
   },
 })
 
-/** One that does not move at all is not slow. One that fetches again at once is held up by its fetches, not by its work. */
-function findLagCause(
-  { reader: { client, partition }, by }: Growth,
-  done: number,
-): 'fetching' | 'processing' | undefined {
-  if (done <= 0) return undefined
+/**
+ * Where the time goes after responses that leave records behind. One that does not move at all is not slow. A consumer that
+ * is late to fetch again can be processing or paused, which its requests do not tell apart.
+ */
+function findBottleneck({ reader: { client, partition }, by }: Growth, done: number): 'fetches' | 'client' | undefined {
+  if (done <= 0 || by !== 'reads') return undefined
   const own = [...partition.topic.partitions.values()].flatMap(({ readers }) => readers?.get(client) ?? [])
-  const isFetchBound = sumOf(own, ({ fetching }) => fetching.waitedBehind - fetching.awayBehind) > 0
-  return by === 'reads' && isFetchBound ? 'fetching' : 'processing'
+  const excess = sumOf(own, ({ fetching }) => fetching.waitedBehind - fetching.awayBehind)
+  if (excess === 0) return undefined
+  return excess > 0 ? 'fetches' : 'client'
+}
+
+const BOTTLENECKS = {
+  client: 'Most of the time passes in the consumer, between a response and its next Fetch.',
+  fetches:
+    'The consumer spends most of its time waiting for responses that leave records behind. Raise {fetchPartitionBytes} and {fetchMaxBytes}, and check the network.',
 }
 
 /** Without `isLatest`, the file lacks how the lag went on. */
@@ -115,12 +122,7 @@ function describeGrowth({ list }: ClusterModel, all: readonly Growth[], isLatest
   const arrived = last.arrived - first.arrived
   const done = arrived - last.lag + first.lag
   const rateOf = (records: number): number => Math.max(0, Math.round((1e6 * records) / length))
-  const advice = {
-    processing: 'Process records faster.',
-    fetching:
-      'The consumer spends most of its time waiting for responses that leave records behind. Raise {fetchPartitionBytes} and {fetchMaxBytes}, and check the network.',
-    unknown: '',
-  }
+  const bottleneck = findBottleneck(growth, done)
   const { name } = partition.topic
   const topics = unique(all.map((one) => one.reader.partition.topic.name))
   const where = topics.length > 1 ? `${formatSeveral(topics, 'topic')}. On ${name},` : `${name}:`
@@ -132,7 +134,7 @@ function describeGrowth({ list }: ClusterModel, all: readonly Growth[], isLatest
     start: first.time,
     end: last.time,
     what: `${client.name} falls behind on ${where} its lag grew from ${from!} to ${to!} in ${formatDuration(length)}. ${topics.length > 1 ? 'There it' : 'It'} ${by} ${formatCount(rateOf(done), 'record')} a second while ${formatNumber(rateOf(arrived))} arrive.`,
-    advice: adviseFor(client, advice[findLagCause(growth, done) ?? 'unknown']),
+    advice: bottleneck ? adviseFor(client, BOTTLENECKS[bottleneck]) : '',
     evidence: [
       step(
         'The lag at first',

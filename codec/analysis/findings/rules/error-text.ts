@@ -1,13 +1,11 @@
-/** Where an error code is in its response, what the broker says about it, and its usual causes. */
+/** Where an error code is in its response, what the broker says about it, and what it means. */
 import { quotedText } from '../../../bytes/visible-text.ts'
-import { API, apiName } from '../../../catalog/api-keys.ts'
-import { type ErrorCause, getErrorGuide } from '../../../catalog/errors/error-guide.ts'
-import { findSetting } from '../../../catalog/settings/client-names.ts'
+import { getErrorGuide } from '../../../catalog/errors/error-guide.ts'
 import type { FrameError } from '../../facts/frame-facts.ts'
 import { decodeListedFrame, type ListedFrame } from '../../../conversation/message-body.ts'
 import { findField, pathOf } from '../../../layout/find-field.ts'
-import type { Client } from '../../model/parties.ts'
-import { familyOf, hasSetting, settingOf } from './settings.ts'
+import type { ErrorSeries } from './error-series.ts'
+import { hasSetting, settingOf } from './settings.ts'
 
 const MAX_MESSAGE_LENGTH = 400
 
@@ -29,35 +27,19 @@ export function locateError(
   return { path: pathOf(layout, row), quote: text && ` The broker says: ${quotedText(text, MAX_MESSAGE_LENGTH)}.` }
 }
 
-/** Of Java's clients, only the consumer has a setting for automatic topic creation. */
-function lacksAutoCreate(client: Client): boolean {
-  const isConsumer =
-    client.groupProtocol !== undefined ||
-    client.lastSuccess[API.Fetch] !== undefined ||
-    client.id.startsWith('consumer-')
-  return familyOf(client) === 'java' && !isConsumer
-}
+/** What the code itself says. Its usual causes stay in the error guide, because nothing here has tested them. */
+export const explainError = ({ code }: FrameError): string => getErrorGuide(code)?.meaning ?? "See the broker's log."
 
-/** `a record is larger than the topic allows (max.message.bytes)`. */
-function formatCause({ title, settings = [], senses }: ErrorCause, client: Client): string {
-  const names = settings.flatMap((name) => {
-    const setting = findSetting(name, senses?.at(-1))
-    if (!setting) return name
-    if (setting === 'autoCreate' && lacksAutoCreate(client)) return []
-    return familyOf(client) && hasSetting(client, setting) ? settingOf(client, setting) : []
-  })
-  const clause = title.replace(/^[A-Z](?=[a-z]* )/, (letter) => letter.toLowerCase())
-  return names.length > 0 ? `${clause} (${names.join(', ')})` : clause
-}
+/** Milliseconds since 1970 have 13 digits. Seconds have 10, and microseconds 16. */
+const OTHER_TIME_UNIT = /\bTimestamp (?:\d{10}|\d{15,})\b/
 
-/** The causes in the error guide that a response of this API can have. None of them has been tested. */
-export function adviseOnError({ code }: FrameError, apiKey: number, client: Client): string {
-  const guide = getErrorGuide(code)
-  if (!guide) return "See the broker's log."
-  const causes = guide.causes.filter(({ apis }) => apis?.includes(apiName(apiKey)) ?? true)
-  if (causes.length === 0) return guide.meaning
-  const listed = causes.map((cause) => formatCause(cause, client)).join('; ')
-  return causes.length > 1
-    ? `Possible causes: ${listed}.`
-    : `Usual cause: ${listed}. ${causes[0]!.detail ?? ''}`.trimEnd()
+/** A cause that the rejected batches or the broker's message show; otherwise empty. */
+export function findErrorCause({ client, error: { name }, rejected, quote }: ErrorSeries): string {
+  if (name === 'INVALID_TIMESTAMP' && OTHER_TIME_UNIT.test(quote))
+    return 'By its number of digits, the timestamp is not in milliseconds.'
+  if (name !== 'MESSAGE_TOO_LARGE' || rejected.length === 0) return ''
+  if (rejected.some(({ records }) => records === 1))
+    return 'A single record is too large, so smaller batches do not help.'
+  const lower = hasSetting(client, 'batchSize') ? `lower ${settingOf(client, 'batchSize')}` : 'send smaller batches'
+  return `Each rejected batch has several records. If every record fits, ${lower}.`
 }

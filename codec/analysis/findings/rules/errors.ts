@@ -10,7 +10,7 @@ import type { Group } from '../../model/members.ts'
 import type { Client } from '../../model/parties.ts'
 import { isRetriable } from '../../model/retries.ts'
 import { isMembershipError, isRoutineError, isTransientError } from '../../usual-errors.ts'
-import { adviseOnError, locateError } from './error-text.ts'
+import { explainError, findErrorCause, locateError } from './error-text.ts'
 import type { FindingVerdict, ScopedFinding } from '../finding.ts'
 import {
   allClients,
@@ -151,7 +151,7 @@ function describeSeries(
       `The client commits without having joined group ${group}, which has members.`,
       inFrame(outsiderCommit, 'body.GenerationIdOrMemberEpoch'),
     )
-  const usualAdvice = isVerification ? CHECK_COORDINATOR : adviseOnError(error, apiKey, client)
+  const usualAdvice = isVerification ? CHECK_COORDINATOR : `${explainError(error)} ${findErrorCause(series)}`.trimEnd()
   const advice = outsider
     ? `A consumer that assigns its partitions itself needs a group id that no subscribing consumer uses. ${NEW_GROUP_CAVEAT}`
     : usualAdvice

@@ -99,17 +99,20 @@ function describePolling(list: FrameList, client: Client, { rate, frames }: Floo
 /** A client that retries after the default backoff of 100 ms sends half as many. */
 const MIN_STORM_RATE = 20
 const MIN_STORM_MICROS = 2e6
-const STORM_ADVICE: Readonly<Record<number, string>> = {
-  [API.Metadata]: 'Reuse the client and its metadata, and check {metadataAge}.',
-  [API.OffsetCommit]:
-    'Commit once for each batch of records or each few seconds, not for each record, if more may be read again after a crash.',
-  [API.FindCoordinator]: 'Reuse the client, which remembers its coordinator.',
+const STORM_APIS = [API.Metadata, API.OffsetCommit, API.FindCoordinator]
+/** A client looks up little on each connection, so a storm on this many comes from new clients. */
+const MIN_NEW_CLIENTS = 10
+
+function adviseOnStorm(list: FrameList, apiKey: number, frames: readonly number[]): string {
+  if (apiKey === API.OffsetCommit) return 'Commit less often, if more may be read again after a crash.'
+  const connections = new Set(frames.filter((frame) => frame >= list.first).map((frame) => list.connection(frame)))
+  return connections.size >= MIN_NEW_CLIENTS ? 'They come on one new connection after another. Reuse the client.' : ''
 }
 
-export const requestStorm: FindingRule = () => {
+export const requestStorm: FindingRule = ({ list }) => {
   const floods = new Map<Client, Map<number, Flood>>()
   return {
-    apis: Object.keys(STORM_ADVICE).map(Number),
+    apis: STORM_APIS,
     request({ session: { party }, apiKey, index, time }) {
       if (!floods.has(party)) setBounded(floods, party, new Map())
       const own = floods.get(party)!
@@ -120,18 +123,18 @@ export const requestStorm: FindingRule = () => {
       [...floods].flatMap(([client, own]) =>
         [...own]
           .filter(([, { duration }]) => duration >= MIN_STORM_MICROS && client.node === undefined)
-          .map(([apiKey, flood]) => describeStorm(client, apiKey, flood)),
+          .map(([apiKey, flood]) => describeStorm(list, client, apiKey, flood)),
       ),
   }
 }
 
-function describeStorm(client: Client, apiKey: number, { duration, frames, rate }: Flood): RuleResult {
+function describeStorm(list: FrameList, client: Client, apiKey: number, { duration, frames, rate }: Flood): RuleResult {
   return {
     severity: rate >= 2 * MIN_STORM_RATE ? 'warning' : 'info',
     outcome: 'inefficient',
     alike: allClients(`sent ${apiName(apiKey)} at least ${MIN_STORM_RATE} times a second`, applicationOf(client)),
     what: `${client.name} sent ${formatNumber(frames.count)} ${apiName(apiKey)} requests in ${formatDuration(duration)}, ${formatNumber(rate)} a second.`,
-    advice: adviseFor(client, STORM_ADVICE[apiKey]!),
+    advice: adviseOnStorm(list, apiKey, frames.list()),
     evidence: [
       step(
         'The request repeats',

@@ -5,7 +5,7 @@ import { API } from '../../../catalog/api-keys.ts'
 import { formatDuration, formatNames } from '../../../bytes/quantities.ts'
 import type { FrameList } from '../../../conversation/frame-list.ts'
 import type { FrameIndex, Micros } from '../../../conversation/units.ts'
-import type { Group, GroupMember } from '../../model/members.ts'
+import { type Group, type GroupMember, leavesOnClose } from '../../model/members.ts'
 import type { Rebalance } from '../../model/rebalances.ts'
 import { isMembershipError } from '../../usual-errors.ts'
 import type { RuleResult, ScopedFinding } from '../finding.ts'
@@ -135,16 +135,16 @@ export const sessionTimedOut: FindingRule = ({ model }) => ({
 const errorPath = (list: FrameList, frame: number): string =>
   list.apiKey(frame) === API.OffsetCommit ? 'body.Topics[0].Partitions[0].ErrorCode' : 'body.ErrorCode'
 
+/** A static member also falls silent when it exceeds its poll interval, which a longer session timeout does not cure. */
+const adviseOnSilence = ({ instanceId }: GroupMember): string =>
+  `Find out why its heartbeats stop${instanceId === undefined ? ', or raise {sessionTimeout}' : ''}.`
+
 function describeTimeouts(list: FrameList, group: Group, members: readonly GroupMember[]): RuleResult {
   const longest = maxBy(members, silenceOf)
   const { client, session, sessionTimeoutMs, frames, departure } = longest
   const timeout = sessionTimeoutMs === undefined ? '' : formatDuration(sessionTimeoutMs * 1000)
   const limit = timeout ? `beyond its session timeout of ${timeout}` : 'likely beyond its session timeout'
   const silence = formatDuration(silenceOf(longest))
-  const remedy =
-    longest.instanceId === undefined
-      ? ', or raise {sessionTimeout}.'
-      : '. A static member can also stop its heartbeats because it has exceeded {pollInterval}.'
   return {
     severity: 'warning',
     outcome: 'delayed',
@@ -152,7 +152,7 @@ function describeTimeouts(list: FrameList, group: Group, members: readonly Group
     start: members[0]!.lastAccepted!,
     alike: allClients('got no heartbeat through in time', group),
     what: `${client} was removed from group ${group.name}${members.length > 1 ? ` ${formatTimes(members.length)}` : ''}: none of its heartbeats got through for ${silence}, ${limit}.`,
-    advice: adviseFor(session!.party, `Check the consumer for long pauses and network problems${remedy}`),
+    advice: adviseFor(session!.party, adviseOnSilence(longest)),
     evidence: [
       timeout !== '' &&
         step(
@@ -278,7 +278,9 @@ function judgeRestarts(sight: Sight, group: Group): Restarts | undefined {
   const hasVanished = vanished.length >= MIN_CRASHES
   const keepsLeaving = chain.length >= MIN_RESTARTS && (hasBystander || isOneProcess)
   if (!(hasVanished || keepsLeaving) || end - start > MIN_STABLE_MICROS * chain.length) return undefined
-  const closes = vanished.filter(({ member }) => member.session?.connection.closed?.by === 'client')
+  const closes = vanished.filter(
+    ({ member }) => member.session?.connection.closed?.by === 'client' && leavesOnClose(group, member),
+  )
   return { chain, start, end, hasVanished, isOneProcess, hasCrashed: !isOneProcess && closes.length >= MIN_CRASHES }
 }
 
@@ -373,7 +375,7 @@ function describeRejoins({ list, parties }: ClusterModel, group: Group, { run, l
     client,
     subject: { kind: 'group', name: group.name },
     what: `Group ${group.name} rebalanced ${formatTimes(run.length)} in ${formatDuration(length)} with the same members; ${client} began most of them.${reason === undefined ? '' : ` Its last reason: ${quotedText(reason, 200)}.`}`,
-    advice: 'Check whether that member changes its subscription, or asks for rebalances.',
+    advice: '',
     evidence: endsOf(frames).map((frame) =>
       step(
         'A rebalance begins',

@@ -4,7 +4,7 @@ import { pushBounded, setBounded } from '../../../conversation/bounded-collectio
 import { formatDuration } from '../../../bytes/quantities.ts'
 import type { FrameIndex, Micros } from '../../../conversation/units.ts'
 import type { Failure } from '../../model/failures.ts'
-import type { GroupMember } from '../../model/members.ts'
+import type { Group, GroupMember } from '../../model/members.ts'
 import type { ClusterModel } from '../../model/model.ts'
 import type { Sighting } from '../../model/observed.ts'
 import type { Client, Session } from '../../model/parties.ts'
@@ -183,18 +183,36 @@ interface InstanceFields {
   readonly instanceId: string | null
 }
 
+/**
+ * The member that has taken the instance id of one that is still running. The coordinator answers the old member id with
+ * UNKNOWN_MEMBER_ID if the request lacks the instance id, as Heartbeat does before v3.
+ */
+function findEvictor({ members }: Group, memberId: string | undefined, session: Session): GroupMember | undefined {
+  const { instanceId, frames, departure } = members.findLast(({ id }) => id === memberId) ?? {}
+  if (instanceId === undefined) return undefined
+  // A member that had left, or learnt of its end, may have joined again itself.
+  const end = departure && departure.how !== 'dropped' ? departure.frame : Infinity
+  const isLater = ({ joined }: GroupMember): boolean =>
+    joined !== undefined && joined.frame > frames!.join && joined.frame < end && joined.session !== session
+  return members.findLast((one) => one.instanceId === instanceId && one.id !== memberId && isLater(one))
+}
+
 /** An instance id passes to a restarted member without an error. Only two that run at once get one. */
 export const instanceFenced: FindingRule = ({ model, report }) => ({
   error(frame, { code, name }) {
     const group = model.groups.ofResponse(frame)
+    if (!group || !(INSTANCE_ERRORS.includes(code) || code === ERROR.UNKNOWN_MEMBER_ID)) return false
     const sent: Partial<InstanceFields> = frame.asked?.body ?? {}
-    const id = sent.groupInstanceId ?? sent.instanceId
-    if (!INSTANCE_ERRORS.includes(code) || !group || !id) return false
-    const findHolder = (): GroupMember | undefined =>
+    const sentId = sent.groupInstanceId ?? sent.instanceId
+    const isNamed = INSTANCE_ERRORS.includes(code)
+    const evictor = isNamed || sentId ? undefined : findEvictor(group, sent.memberId, frame.session)
+    const id = isNamed ? sentId : evictor?.instanceId
+    if (!id) return false
+    const holder =
+      evictor ??
       group.members.findLast(
         (one) => one.instanceId === id && one.id !== sent.memberId && one.session !== frame.session,
       )
-    const holder = findHolder()
     report(frame, id, () => {
       const refusal = refusalOf(frame, code, name)
       return { path: refusal.path, judge: () => describeInstance(group.name, id, holder, refusal) }
@@ -361,10 +379,7 @@ function describeMisrouting(
     alike: allClients(`sent ${apiName(apiKey)} to a broker that was not the leader`),
     path: misrouting.path,
     what: `${sent}, but ${wasKnown ? 'its metadata had already named' : 'newer metadata names'} broker ${leader.value} as the leader.`,
-    advice:
-      isLong || wasKnown
-        ? 'If this persists, check that each broker advertises its own address, or upgrade the client.'
-        : '',
+    advice: '',
     evidence: leader.frame < request ? steps.toReversed() : steps,
     targets: [partition, ...(failures ?? []).map(({ subject }) => subject)],
     explains: (other, self) =>

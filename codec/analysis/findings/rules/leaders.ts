@@ -115,6 +115,12 @@ function findOffline({ partitions }: ClusterModel): Offline[] {
   return periods
 }
 
+/** Empty, or a sentence with a leading space. */
+export const adviseOnReplicas = (offline: readonly Partition[]): string =>
+  offline.some(({ replicas }) => replicas?.length === 1)
+    ? ' With more than one replica, another broker could take over.'
+    : ''
+
 const COORDINATOR_TOPICS = ['__consumer_offsets', '__transaction_state', '__share_group_state']
 
 function describeOffline({ list }: ClusterModel, all: readonly Offline[]): RuleResult {
@@ -143,8 +149,7 @@ function describeOffline({ list }: ClusterModel, all: readonly Offline[]): RuleR
     start,
     end,
     what: `${formatPartitions(targets)} ${lack}, so no client can write or read there.${replicas && ` ${its} replicas are on ${replicas}.`}`,
-    advice:
-      isLong || isOpen ? 'Start a broker that has an in-sync replica. More replicas let another broker take over.' : '',
+    advice: isLong || isOpen ? `Start a broker that has an in-sync replica.${adviseOnReplicas(targets)}` : '',
     evidence: [
       step('The partition is offline', `At ${formatTime(time)}, ${partition.name} has no leader.`, source),
       election &&

@@ -182,8 +182,7 @@ export const malformedFrame: FindingRule = ({ list, model, listenerOf, report })
         failureDraft({
           what: () =>
             `A client at ${session.host} sent bytes that are not a Kafka request, and ${listenerOf(session)} closed the connection.`,
-          advice:
-            'Check for an HTTP client or health check on this port. A request starts with its size as a big-endian int32.',
+          advice: '',
           evidence: [
             step(
               'This is not Kafka',

@@ -2,6 +2,7 @@
 import { groupBy, maxBy } from '../../../bytes/lists.ts'
 import { API, ERROR } from '../../../catalog/api-keys.ts'
 import { formatDuration } from '../../../bytes/quantities.ts'
+import { type GroupMember, leavesOnClose } from '../../model/members.ts'
 import type { ClusterModel } from '../../model/model.ts'
 import { fieldPath } from '../../model/observed.ts'
 import type { Topic } from '../../model/partitions.ts'
@@ -22,7 +23,7 @@ import {
   LONG_RECOVERY_MICROS,
   overlaps,
 } from '../rule.ts'
-import { showsPosition } from '../../api-traits.ts'
+import { changesMembership, showsPosition } from '../../api-traits.ts'
 import type { Sight } from '../../model/sight.ts'
 
 export const isOutOfRange = ({ error }: ScopedFinding): boolean => error === ERROR.OFFSET_OUT_OF_RANGE
@@ -85,7 +86,7 @@ function likenessOf(repetition: Repetition): Likeness {
   if (kind === 'reset') return allClients('read records again after an offset was out of range')
   if (kind === 'uncommitted' || kind === 'restoring')
     return { ...allClients('read the same records again after a restart', groupOf(reader)), kind }
-  const isOfGroup = rewind.restarts > 0 || findStuckCause(repetition) === 'rebalance'
+  const isOfGroup = rewind.restarts > 0 || isSentBack(repetition)
   return allClients('fetched the same records several times', isOfGroup ? groupOf(reader) : reader.partition.topic)
 }
 
@@ -108,7 +109,7 @@ export const readAgain: FindingRule = ({ model }) => ({
       .filter(({ client }) => !repeaters.has(client))
       .flatMap((reader) => reader.fetching.overlaps?.map((rewind) => ({ reader, rewind })) ?? [])
     return [
-      ...describeEach(byClientAndTopic(latest), (all) => describeRepetition(model, all)),
+      ...describeEach(byClientAndTopic(latest), (all) => describeRepetition(model, sight, all)),
       ...byClientAndTopic(overlaps)
         .filter((all) => all.length >= MIN_OVERLAPS)
         .map((all) => describeOverlaps(model, all)),
@@ -150,29 +151,45 @@ function describeOverlaps({ list }: ClusterModel, all: readonly Omit<Repetition,
   }
 }
 
-/** Whether a member of this client has closed its connection without leaving its group. */
-const hasCrashed = ({ groups }: ClusterModel, { client, progress }: Reader): boolean =>
-  groups.all
-    .get(progress.group ?? '')
-    ?.members.some(
-      ({ session, departure }) =>
-        session?.party === client &&
-        session.connection.closed?.by === 'client' &&
-        (departure?.how ?? 'dropped') === 'dropped',
-    ) === true
+/** Whether a member of this client has closed its connection without the request to leave that a clean close sends. */
+function hasCrashed({ groups }: ClusterModel, sight: Sight, { client, progress }: Reader): boolean {
+  const group = groups.all.get(progress.group ?? '')
+  const hasVanished = (member: GroupMember): boolean => {
+    const { session, departure, joined } = member
+    const closed = session?.party === client ? session.connection.closed : undefined
+    // Only its request to join shows that it is not static.
+    if (closed?.by !== 'client' || (departure?.how ?? 'dropped') !== 'dropped' || !joined) return false
+    return leavesOnClose(group!, member) && sight.sawAllOf(client, joined.time, closed.time, changesMembership)
+  }
+  return group?.members.some(hasVanished) === true
+}
 
-/**
- * Why it stays at an offset. One that goes back after a lookup was sent there by a rebalance. One that has not got beyond
- * its very first record may fail on any.
- */
-function findStuckCause({ reader, rewind }: Repetition): 'record' | 'rebalance' | undefined {
-  if (rewind.restarts === 0 && reader.lastLookup > rewind.source.frame) return 'rebalance'
+/** Whether each of its runs gets only the last record of the log. A wrong commit does that, and so does a failure there. */
+const startsAtLastRecord = ({ reader, rewind }: Repetition): boolean =>
+  rewind.restarts === rewind.frames.count && reader.progress.delivered === rewind.offset + 1
+
+/** One that goes back after a lookup was sent there by a rebalance. */
+const isSentBack = ({ reader, rewind }: Repetition): boolean =>
+  rewind.restarts === 0 && reader.lastLookup > rewind.source.frame
+
+/** Why it stays at an offset. One that has not got beyond its very first record may fail on any. */
+function findStuckCause(
+  model: ClusterModel,
+  sight: Sight,
+  repetition: Repetition,
+): 'commit' | 'record' | 'rebalance' | undefined {
+  const { reader, rewind } = repetition
+  if (isSentBack(repetition)) return 'rebalance'
+  if (startsAtLastRecord(repetition)) {
+    if (rewind.isOverlap) return 'commit'
+    if (!hasCrashed(model, sight, reader)) return undefined
+  }
   const hasReachedIt =
     reader.progress.committed.value === rewind.offset || rewind.offset > (reader.fetching.start?.offset ?? Infinity)
   return hasReachedIt ? 'record' : undefined
 }
 
-function wordRepetition(model: ClusterModel, repetition: Repetition): [what: string, advice: string] {
+function wordRepetition(model: ClusterModel, sight: Sight, repetition: Repetition): [what: string, advice: string] {
   const { reader, rewind, kind } = repetition
   const { client, partition, progress } = reader
   const { offset, delivered, frames, restarts } = rewind
@@ -184,23 +201,28 @@ function wordRepetition(model: ClusterModel, repetition: Repetition): [what: str
   if (kind === 'reset')
     return [
       `${client.name} reads ${partition.name} again from offset ${offset}: offset ${delivered} was out of range.`,
-      'The log was likely truncated, or the topic created again.',
+      '',
     ]
   if (kind === 'restoring')
     return [
       `${client.name} read the same records again ${formatTimes(restarts)} after a restart, from ${location}: group ${progress.group ?? ''} has committed offsets only for other topics.`,
-      'That is normal for a cache or a changelog. Otherwise, check whether the consumer crashes on one of these records, and commit after processing.',
+      'That is normal for a cache or a changelog. Otherwise, commit after processing.',
     ]
   if (kind === 'uncommitted') {
     return [
       `${client.name} read the same records again ${restarts > 1 ? `${formatTimes(restarts)} ` : ''}after a restart, from ${location}: group ${progress.group ?? ''} has no committed offset, and it never commits one.`,
-      hasCrashed(model, reader)
+      hasCrashed(model, sight, reader)
         ? 'The consumer ends without leaving the group, so it likely crashes on one of these records before its first commit.'
         : 'Commit after processing, unless the consumer has to read everything at each start, as a cache does.',
     ]
   }
   const stuck = `${client.name} is stuck at ${location}, which it fetched ${repeats}${restarts > 0 ? ', also after restarts' : ''}.`
-  const cause = findStuckCause(repetition)
+  const cause = findStuckCause(model, sight, repetition)
+  if (cause === 'commit')
+    return [
+      `${client.name} read ${location} ${repeats}, once in each run. It commits ${offset}, the offset of the last record that it read.`,
+      `A commit names the next offset to read, so ${offset + 1} would mark that record as read.`,
+    ]
   if (cause === 'record')
     return [
       `${stuck} It likely fails on that record.`,
@@ -221,12 +243,12 @@ function claimCommitted({ progress: { committed, group } }: Reader): Claim | und
   )
 }
 
-function describeRepetition(model: ClusterModel, all: readonly Repetition[]): RuleResult {
+function describeRepetition(model: ClusterModel, sight: Sight, all: readonly Repetition[]): RuleResult {
   const worst = maxBy(all, ({ rewind }) => rewind.frames.count)
   const { reader, rewind, kind } = worst
   const { client, partition } = reader
   const { start, end, frames, restarts, offset, delivered, source, before } = rewind
-  const [what, advice] = wordRepetition(model, worst)
+  const [what, advice] = wordRepetition(model, sight, worst)
   const isOneRun = kind === 'repeated' || ((kind === 'passed' || kind === 'stuck') && restarts === 0)
   const isBrief = isOneRun && end - start < LONG_DELAY_MICROS
   const outcomes = {
@@ -248,7 +270,9 @@ function describeRepetition(model: ClusterModel, all: readonly Repetition[]): Ru
     what: what + alsoIn('went back', all, reader),
     advice,
     evidence: [
-      step("The consumer's progress", `${partition.name} has been read up to offset ${delivered}.`, before),
+      kind === 'reset'
+        ? step("The consumer's position", `${client.name} is at offset ${delivered} of ${partition.name}.`, before)
+        : step("The consumer's progress", `${partition.name} has been read up to offset ${delivered}.`, before),
       kind !== 'reset' && claimCommitted(reader),
       step('The consumer goes back', `${client.name} goes back to offset ${offset}.`, source),
       frames.count > 1 &&
@@ -266,7 +290,7 @@ function describeRepetition(model: ClusterModel, all: readonly Repetition[]): Ru
       if (other.client !== client.name || kind === 'restoring') return false
       if (other.code === 'consumer-lag') return !isBrief && isOnSameRead(other, self)
       if (kind === 'reset') return isOutOfRange(other) && isOnSameRead(other, self)
-      const isCause = kind === 'uncommitted' || (kind === 'stuck' && findStuckCause(worst) !== 'rebalance')
+      const isCause = kind === 'uncommitted' || (kind === 'stuck' && !isSentBack(worst))
       return isCause && other.code === 'rebalance-loop' && other.scope.sharesGroup(self.scope) && overlaps(other, self)
     },
   }

@@ -5,7 +5,8 @@ import { formatCount, formatNames } from '../../../bytes/quantities.ts'
 import { countDeclared } from '../../facts/frame-facts.ts'
 import type { ClusterModel } from '../../model/model.ts'
 import { fieldPath, type FieldRef } from '../../model/observed.ts'
-import type { Session } from '../../model/parties.ts'
+import type { Client, Session } from '../../model/parties.ts'
+import type { Partition } from '../../model/partitions.ts'
 import { type Sight } from '../../model/sight.ts'
 import type { Truncation } from '../../model/truncations.ts'
 import { isDeduplicated, isOutcomeUnknown, type Resend, type Write } from '../../model/writes.ts'
@@ -45,7 +46,7 @@ function describeUnconfirmed(
     outcome: 'lost',
     alike: allClients('likely lost records that were sent with acks=0'),
     what: `${session.client} likely lost at least ${records} of topic ${topics}: the broker closed the connection after Produce with acks=0, its only way to report an error.`,
-    advice: `${adviseToAwaitAll(session.party)}, to get the error. Common causes are the topic's max.message.bytes, a missing topic and a leader change.`,
+    advice: `${adviseToAwaitAll(session.party)}, to get the error.`,
     evidence: [
       step(
         'A write with acks=0',
@@ -80,6 +81,20 @@ function isSeen({ list, parties }: ClusterModel, sight: Sight, { before, after, 
   ])
 }
 
+function adviseOnTruncation(
+  client: Client,
+  { replicas }: Partition,
+  write: Truncation['write'],
+  hasNewLeader: boolean,
+): string {
+  if (replicas?.length === 1) return 'The partition has only one replica, so no other broker had these records.'
+  if (write && write.acks !== ACKS_ALL)
+    return `With acks=1, only the leader has a record at first. ${adviseToAwaitAll(client)}.`
+  return hasNewLeader
+    ? 'All in-sync replicas had these records, and the new leader lacks them. Check that unclean.leader.election.enable is off.'
+    : ''
+}
+
 function describeTruncation({ list, parties }: ClusterModel, all: readonly Truncation[]): RuleResult {
   const { partition, from, to, before, after, write } = all.find((one) => one.write) ?? all[0]!
   const { party } = parties.sessionOf(list.connection(before.frame))
@@ -92,7 +107,6 @@ function describeTruncation({ list, parties }: ClusterModel, all: readonly Trunc
     leader &&
     leader.frame > before.frame &&
     step('The leader changes', `Broker ${leader.value} becomes the leader.`, leader)
-  const unclean = 'unclean.leader.election.enable is off'
   return {
     severity: 'error',
     outcome: 'lost',
@@ -101,10 +115,7 @@ function describeTruncation({ list, parties }: ClusterModel, all: readonly Trunc
     start: list.time(before.frame),
     alike: { sentence: ({ subjects }) => `${subjects} lost records, because their logs were truncated.` },
     what: `${partition.name} lost ${formatCount(to - from, 'record')}, at ${range}: they were ${had}, and ${change ? 'after a leader change' : 'later'} the log was truncated to ${from}.`,
-    advice:
-      write && write.acks !== ACKS_ALL
-        ? `With acks=1, only the leader has a record at first. ${adviseToAwaitAll(party)}, and check that ${unclean}.`
-        : `Check that ${unclean}, and that the topic has three replicas with min.insync.replicas=2.`,
+    advice: adviseOnTruncation(party, partition, write, Boolean(change)),
     evidence: [
       step(
         'The log before',

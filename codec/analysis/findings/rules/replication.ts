@@ -96,7 +96,7 @@ function claimReplicas(context: RuleContext, wait: Wait): Claim | undefined {
 
 const BRING_BACK = 'A follower has left the ISR. Find out whether it is down or behind, and bring it back.'
 const CHECK_FOLLOWERS =
-  'waits for every follower in the ISR, so a slow follower is likely. Check the followers and the leader for pauses and slow disks. A follower that stays behind leaves the ISR after replica.lag.time.max.ms.'
+  'waits for every follower in the ISR, so a slow follower is likely. Check the followers. A follower that stays behind leaves the ISR after replica.lag.time.max.ms.'
 
 function describeSlowReplication(context: RuleContext, sight: Sight, delay: Delay): RuleResult {
   const { model } = context

@@ -8,10 +8,9 @@ import type { Client } from '../../model/parties.ts'
 import { isRetriable } from '../../model/retries.ts'
 import type { Resend } from '../../model/writes.ts'
 import { isTransientError } from '../../usual-errors.ts'
-import { adviseOnError } from './error-text.ts'
+import { explainError } from './error-text.ts'
 import type { FindingVerdict } from '../finding.ts'
 import { allClients, type FindingRule, formatTimes, LONG_RECOVERY_MICROS } from '../rule.ts'
-import { adviseFor } from './settings.ts'
 import type { ClusterModel } from '../../model/model.ts'
 import type { Sight } from '../../model/sight.ts'
 import { endsOf, inFrame, step } from '../evidence.ts'
@@ -135,9 +134,6 @@ function describeRetries(
   // A later request can succeed because it leaves out what has failed.
   const failing = new Set(failures.listFailing(client, apiKey))
   const hasGivenUp = failed.length > 0 && failed.every((one) => failing.has(one))
-  const advice = error
-    ? adviseOnError(error, apiKey, client)
-    : 'Check the broker and the network, and {responseTimeout}.'
   const repaired = isLong ? 'delayed' : 'recovered'
   return {
     severity: isSerious ? 'warning' : 'info',
@@ -145,7 +141,7 @@ function describeRetries(
     error: error?.code,
     alike: allClients(`retried ${apiName(apiKey)} after ${after}`),
     what: retried + (isRepaired && !hasGivenUp ? success : ''),
-    advice: isSerious ? adviseFor(client, advice) : '',
+    advice: isSerious && error ? explainError(error) : '',
     evidence: [
       first >= 0 &&
         step(

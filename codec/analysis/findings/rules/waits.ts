@@ -8,12 +8,14 @@ import {
   formatNumber,
   formatSize,
 } from '../../../bytes/quantities.ts'
+import { API } from '../../../catalog/api-keys.ts'
 import type { ClusterModel } from '../../model/model.ts'
 import { type Wait } from '../../model/waits.ts'
 import { hasCode } from '../codes.ts'
 import { byTime, closeOf, endsOf, inFrame, openingOf, sentences, step } from '../evidence.ts'
 import type { RuleResult, ScopedFinding } from '../finding.ts'
 import { allClients, EFFECT_MARGIN_MICROS, type FindingRule, lengthOf, overlaps } from '../rule.ts'
+import { LongPolls } from './long-polls.ts'
 import { claimMeanwhile, claimRepeat, claimWait, proveWait } from './wait-evidence.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 import { ageAt, findEndedAt, idleBefore, type Losses, overlap, sortWaits } from './wait-causes.ts'
@@ -94,9 +96,7 @@ function describeSlowBroker(model: ClusterModel, delay: Delay, witness: Wait | u
     what: witness
       ? `${broker} stalled for ${length}, which delayed ${requests}.`
       : `${broker} was late to respond to ${requests}, by ${length}. The capture does not show whether the broker or the network was slow.`,
-    advice: witness
-      ? 'Check the broker for garbage collection pauses, a slow disk and a busy CPU, and the network to it for packet loss.'
-      : '',
+    advice: witness ? "Check the broker's log, its host and the network to it for that time." : '',
     evidence: [
       claimWait(longest),
       witness && claimWait(witness),
@@ -139,18 +139,25 @@ function describeSlowRequest(model: ClusterModel, delay: Delay): RuleResult {
   }
 }
 
-export const noResponse: FindingRule = (context) => ({
-  review: (sight) =>
-    sortWaits(context, sight).lost.flatMap((losses) => {
-      // A cause on the path is proven by all its losses together.
-      if (!losses.cause)
-        return describeWaits(losses.waits, (delay) =>
-          describeLosses(context.model, { ...losses, waits: delay.waits }, delay),
-        )
-      const delay = judgeDelay(losses.waits)
-      return isNotable(delay) ? describeLosses(context.model, losses, delay) : []
-    }),
-})
+export const noResponse: FindingRule = (context) => {
+  const longPolls = new LongPolls(context)
+  return {
+    apis: [API.Fetch],
+    request: (frame) => longPolls.take(frame),
+    review: (sight) => [
+      ...longPolls.review(sight),
+      ...sortWaits(context, sight).lost.flatMap((losses) => judgeLosses(context.model, losses)),
+    ],
+  }
+}
+
+function judgeLosses(model: ClusterModel, losses: Losses): RuleResult[] {
+  // A cause on the path is proven by all its losses together.
+  if (!losses.cause)
+    return describeWaits(losses.waits, (delay) => describeLosses(model, { ...losses, waits: delay.waits }, delay))
+  const delay = judgeDelay(losses.waits)
+  return isNotable(delay) ? [describeLosses(model, losses, delay)] : []
+}
 
 function describeLosses(model: ClusterModel, { waits, cause }: Losses, delay: Delay): RuleResult {
   const { party } = delay.longest.session
