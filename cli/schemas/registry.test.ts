@@ -264,3 +264,23 @@ it.each(['ada@', ':made-up-77@', 'ada:made-up-77@'])('refuses %s in the URL, and
   expect(notes).toContain('takes no credentials')
   expect(notes).not.toContain('made-up-77')
 })
+
+it.each(['/apis/registry/v3', '/apis/ccompat/v7'])('reads a descriptor in base64 from %s', async (path) => {
+  const content = 'CgpmYXJtLnByb3RvEgRtaWxsIhQKBEZhcm0SDAoEbmFtZRgBIAEoCWIGcHJvdG8z'
+  const own = apicurio('v3', [{ globalId: 9, contentId: 1, artifactId: 'farm', content }])
+  const respond: Respond = (...request) =>
+    request[0].includes('/ccompat/v7/schemas/') ? { schema: content, schemaType: 'PROTOBUF' } : own(...request)
+  const { values } = await list(respond, [produce('farms', withId(1, '000a0161'))], path)
+  expect(values).toEqual([[{ name: 'a' }, 'id']])
+})
+
+it('calls a value encrypted by the rule of its schema, and keeps none of the parameters', async () => {
+  const ruleSet = { encodingRules: [{ type: 'ENCRYPT_PAYLOAD', params: { secret: 'made-up-77' } }] }
+  const respond: Respond = (path) => (path === '/schemas/ids/1' ? { schema: USER, ruleSet } : 404)
+  const { notes, out } = await list(respond, [produce('users', withId(1, '91c909c551c0be4f'))])
+  expect(out).toContain('value-encrypted')
+  expect(out).not.toContain('valueType')
+  expect(notes).toContain('is encrypted by a rule of its schema')
+  const { url } = await startRegistry(respond)
+  expect(JSON.stringify(await new Registry(url, env).fetchSchema({ id: 1, subject: '' }))).not.toContain('made-up-77')
+})

@@ -16,11 +16,16 @@ interface Reference {
   readonly version: number
 }
 
+interface RuleSet {
+  readonly encodingRules: readonly { readonly type?: unknown; readonly disabled?: unknown }[]
+}
+
 /** A schema in the form of Confluent's responses. */
 interface Fetched {
   readonly schema: string
   readonly schemaType?: string | undefined
   readonly references: readonly Reference[]
+  readonly ruleSet?: RuleSet | undefined
   /** Why it may not be the one that the producer meant. */
   readonly doubt?: string | undefined
 }
@@ -112,6 +117,7 @@ export class Registry {
     return {
       schema,
       schemaType: typeof schemaType === 'string' ? schemaType : undefined,
+      ruleSet: reduceRules(body.ruleSet),
       references: references.map(({ name, subject: own, version }) => ({
         name,
         subject: own.startsWith(':.') ? own : context + own,
@@ -173,6 +179,14 @@ export class Registry {
     const isJsonSchema = /"(?:\$schema|\$ref|properties)"\s*:/.test(schema) && !/"fields"\s*:\s*\[\s*\{/.test(schema)
     return { schema, schemaType: !/^\s*["[{]/.test(schema) ? 'PROTOBUF' : isJsonSchema ? 'JSON' : 'AVRO', references }
   }
+}
+
+/** The parameters of a rule can hold a key's secret, and fetched schemas reach the page and its links. */
+function reduceRules(ruleSet: unknown): RuleSet | undefined {
+  const rules = (ruleSet as { encodingRules?: unknown } | null | undefined)?.encodingRules
+  if (!Array.isArray(rules)) return undefined
+  const all = rules as (Record<string, unknown> | null)[]
+  return { encodingRules: all.map((rule) => ({ type: rule?.type, disabled: rule?.disabled })) }
 }
 
 const listReferenceNames = ({ root }: SchemaLookup): string =>

@@ -114,6 +114,7 @@ const PREDICATES = {
     `needs the schema with id ${a}${e === 0 ? '' : ', and no given schema without an id fits'}. Drop its .avsc or .proto file on the page, or pass --schemas or --registry to the CLI`,
   'schema-ambiguous': (e) => `is decoded with a guessed schema: ${e}`,
   'wrong-schema': (e, a) => `does not fit ${e}: ${a}. Likely cause: wrong schema, or a truncated value`,
+  'value-encrypted': (e) => `is encrypted by a rule of its schema (ENCRYPT_PAYLOAD in ${e}), so it stays bytes`,
   'bytes-left-over': (e, a) =>
     `has ${bytes(a)} left over after ${e}. Likely cause: wrong schema, such as an older version`,
   'unknown-fields': (e, a) =>

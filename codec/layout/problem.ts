@@ -76,6 +76,7 @@ export type ProblemCode =
   | 'schema-missing' // schemas that were tried; the schema id
   | 'schema-ambiguous' // why the schema is not settled; its id, if that has a schema
   | 'wrong-schema' // the schema; why the bytes do not fit
+  | 'value-encrypted' // the file of its schema; none
   | 'bytes-left-over' // the schema; bytes after its last field
   | 'unknown-fields' // the schema; the numbers of Protobuf fields
   | 'prefix-missing' // what the value is; its first byte

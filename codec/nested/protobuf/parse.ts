@@ -8,6 +8,7 @@ import { failAt, InvalidSchema, lineAt, type SchemaDocument } from '../registry/
 import { addTo, findNearestFiles, foldersOf, linkNearest, type Links, PathIndex } from '../registry/nearest-file.ts'
 import type { MessageSelector, SchemaProblem, ValueSchema, ValueType } from '../values/types.ts'
 import { isBuiltInImport, parseBuiltIns } from './built-in.ts'
+import { toProtoSource } from './descriptor.ts'
 import { describeDeclaration, MessageTable } from './message-table.ts'
 import {
   type Declaration,
@@ -26,6 +27,11 @@ const MAX_FIELD_NUMBER = 2 ** 29 - 1
 const MAX_CANDIDATES = 200
 
 const BUILT_IN = parseBuiltIns().flatMap(listDeclarations)
+
+const FILE_DESCRIPTOR = new MessageTable(BUILT_IN).toValueType(
+  BUILT_IN.filter(isMessageType).find(({ name }) => name === 'FileDescriptorProto')!,
+  [],
+)
 
 interface Linked {
   /** The document, then all that it imports, each with its imports that are missing. */
@@ -72,7 +78,11 @@ export class ProtoParser {
 
   #tryFile(document: SchemaDocument): ProtoFile | InvalidSchema {
     try {
-      if (!this.#files.has(document)) this.#files.set(document, document.error ?? parseFile(document))
+      if (!this.#files.has(document))
+        this.#files.set(
+          document,
+          document.error ?? parseFile({ ...document, text: toProtoSource(document, FILE_DESCRIPTOR) }),
+        )
     } catch (error) {
       if (!(error instanceof InvalidSchema)) throw error
       this.#files.set(document, error)

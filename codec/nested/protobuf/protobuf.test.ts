@@ -13,6 +13,7 @@ import {
 import * as wkt from '@bufbuild/protobuf/wkt'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { base64Encode } from '../../bytes/base64.ts'
 import { spliceEdit } from '../../edit/edit.ts'
 import { allPaths, hexDecode, hexEncode, resolveValue, type Schemas } from '../../index.ts'
 import { layoutFault } from '../../testdata/layout-fault.ts'
@@ -91,7 +92,7 @@ function createDescriptor(syntax: string, fields: readonly Field[]) {
         : field.rule !== 'single' && { label: Label.REPEATED }),
     })),
   }
-  const file = create(wkt.FileDescriptorProtoSchema, {
+  return create(wkt.FileDescriptorProtoSchema, {
     name: '1.proto',
     syntax,
     ...(syntax === 'editions' && {
@@ -109,7 +110,6 @@ function createDescriptor(syntax: string, fields: readonly Field[]) {
     ],
     messageType: [message],
   })
-  return createFileRegistry(file, () => undefined).getMessage('Message')!
 }
 
 /** Pairs of messages with the same fields and other scalars. */
@@ -137,7 +137,8 @@ it.each(['proto2', 'proto3', 'editions'])(
       .chain((fields) => fc.tuple(fc.constant(fields), pairsOf(fields, 2)))
     await fc.assert(
       fc.asyncProperty(samples, async ([fields, pair]) => {
-        const descriptor = createDescriptor(syntax, fields)
+        const file = createDescriptor(syntax, fields)
+        const descriptor = createFileRegistry(file, () => undefined).getMessage('Message')!
         const schemas = await schemasOf({ '1.proto': writeProto(syntax, fields) })
         const byOracle = (bytes: Uint8Array) =>
           toJson(descriptor, fromBinary(descriptor, bytes.subarray(6)), { useProtoFieldName: true })
@@ -146,6 +147,8 @@ it.each(['proto2', 'proto3', 'editions'])(
         let layout = write(pair[0]!)
         const target = write(pair[1]!)
         expect(decode(layout.bytes, schemas)).toEqual(byOracle(layout.bytes))
+        const described = await schemasOf({ '1.proto': base64Encode(toBinary(wkt.FileDescriptorProtoSchema, file)) })
+        expect(decode(layout.bytes, described)).toEqual(byOracle(layout.bytes))
         expect(layoutFault(layout)).toBeUndefined()
         // proto3 leaves out defaults, so the two can have different rows.
         if ([...allPaths(layout)].join() !== [...allPaths(target)].join()) return

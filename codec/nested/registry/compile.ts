@@ -38,7 +38,11 @@ export async function compileSchemas({ files, bindings = [], areRemembered }: Sc
     const schema = attempt(() => compile(document))
     if (!(schema instanceof InvalidSchema)) {
       const doubt = schema.doubt ?? document.doubt
-      compiled.set(document, { ...schema, doubt })
+      const encryption = document.isEncrypted === true && {
+        isEncrypted: true,
+        signature: `encrypted ${schema.signature}`,
+      }
+      compiled.set(document, { ...schema, ...encryption, doubt })
       if (doubt !== undefined && document.doubt === undefined) problems.push(toDoubtProblem(document.name, doubt))
     } else if (document.mayBeData === true) {
       skipped.add(document)

@@ -17,6 +17,8 @@ export interface SchemaDocument extends SchemaFile {
   readonly references?: ReadonlyMap<string, string>
   /** Why the registry may have supplied another schema than the one that was meant. */
   readonly doubt?: string | undefined
+  /** Whether a rule of the registry encrypts whole values. */
+  readonly isEncrypted?: boolean
   /** Whether it is JSON in a folder that is skipped unless it compiles. */
   readonly mayBeData?: boolean
   /** Set if the file could not be read. It stays a candidate, so that another file is not mistaken for it. */

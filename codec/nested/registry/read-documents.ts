@@ -100,6 +100,14 @@ const versionOf = (node: Node): string => `${stringOf(node, 'subject') ?? ''}/${
 
 const KINDS: readonly SchemaKind[] = ['avro', 'protobuf', 'json']
 
+/** Confluent's serializers then encrypt all that follows the prefix. Rules for single fields leave the encoding as it is. */
+function hasPayloadEncryption(response: Node): boolean {
+  const ruleSet = member(response, 'ruleSet')
+  const encrypts = (rule: Node): boolean =>
+    stringOf(rule, 'type') === 'ENCRYPT_PAYLOAD' && member(rule, 'disabled')?.value !== true
+  return (ruleSet && member(ruleSet, 'encodingRules'))?.children?.some(encrypts) === true
+}
+
 function readResponse(file: SchemaFile, node: Node): SchemaDocument {
   const { name } = file
   const text = schemaTextOf(node)!
@@ -124,6 +132,7 @@ function readResponse(file: SchemaFile, node: Node): SchemaDocument {
     targets: fetched.length > 0 ? fetched : [...ids, ...targetsOfSubject(stringOf(node, 'subject') ?? '')],
     doubt: stringOf(node, 'doubt'),
     isReference: member(node, 'isReference')?.value === true,
+    isEncrypted: hasPayloadEncryption(node),
     version: versionOf(node),
     references: new Map(references.map((reference) => [stringOf(reference, 'name') ?? '', versionOf(reference)])),
   }

@@ -69,10 +69,13 @@ const MIN_UNFRAMED_BYTES = 9
 
 export const describeType = ({ kind, name }: ValueType): string => `${KIND_NAMES[kind]} ${name}`.trimEnd()
 
+/** Its `type` only says which files it needs. */
+export const isEncryptedValue = ({ problem }: ResolvedValue): boolean => problem?.code === 'value-encrypted'
+
 /** Never throws on bytes. */
 export function resolveValue(bytes: Uint8Array, context: ValueContext): ResolvedValue {
   const value = resolveAsIs(bytes, context)
-  if (value.format === 'json' || value.format === 'text') return value
+  if (value.format === 'json' || value.format === 'text' || isEncryptedValue(value)) return value
   // Lengths inside these would no longer fit if bytes had been replaced.
   if (value.type?.files.length === 0 && value.text !== undefined) return value
   const lost = findReplacement(bytes, value.framing?.length)
@@ -137,13 +140,20 @@ function resolveWith(
   const { schemas, headers = [], part } = context
   const chosen = byId ?? findTopicSchema(context)
   const attempt = chosen && tryChosen(bytes, start, chosen, framing)
-  if (attempt?.isExact === true) return toResolved(attempt, framing, byId ? 'id' : 'fits')
+  // A producer can ignore the rule that encrypts, and random bytes can fit by chance.
+  const isCertain = byId !== undefined && byId.isEncrypted !== true
+  if (attempt?.isExact === true) return toResolved(attempt, framing, isCertain ? 'id' : 'fits')
   if (isAvroContainer(bytes, start)) return { ...explainContainer(bytes, start, true), framing }
   const json = resolveJson(bytes, start)
   if (json) {
     const isUndeclared = byId && byId.kind !== 'json' && !declaresJson(headers, part)
     const problem = isUndeclared ? warn('json-encoding', KIND_NAMES[byId.kind], byId.file, start) : json.problem
     return { ...json, framing, type: JSON_TYPE, ...(byId && { match: 'id' }), ...(problem && { problem }) }
+  }
+  const encrypting = chosen && [chosen, ...(chosen.rivals ?? [])].find(({ isEncrypted }) => isEncrypted)
+  if (encrypting) {
+    const problem = remark('value-encrypted', encrypting.file, '', start)
+    return { format: 'bytes', framing, type: encrypting.select({})[0], ...(byId && { match: 'id' }), problem }
   }
   if (byId) {
     const misnamed = hasAllFields(attempt) ? undefined : resolveMisnamed(bytes, start, byId, attempt, framing)
@@ -354,6 +364,7 @@ const VALUE_PROBLEMS: ReadonlySet<Problem['code']> = new Set([
   'schema-missing',
   'schema-ambiguous',
   'wrong-schema',
+  'value-encrypted',
   'bytes-left-over',
   'unknown-fields',
   'prefix-missing',

@@ -89,7 +89,8 @@ function schemaToJson(name: RecordPart, part: DecodedPart | null): string {
   if (!part) return `${format}null`
   const { framing, type, match, problem } = part
   let json = framing ? `${format}${JSON.stringify(framing.id)},"${name}Framing":"${framing.name}"` : `${format}null`
-  if (type?.name) json += `,"${name}Type":${JSON.stringify(type.name)}`
+  // Which message of a file an encrypted value has is unknown.
+  if (type?.name && problem?.code !== 'value-encrypted') json += `,"${name}Type":${JSON.stringify(type.name)}`
   if (match) json += `,"${name}Match":"${match}"`
   if (problem)
     json += `,"${name}Problem":${JSON.stringify({ code: problem.code, message: describePartProblem(name, part) })}`
