@@ -144,7 +144,8 @@ async function print(buffer: FrameBuffer, writer: ConversationWriter, supply: Sc
       } else if (entry.closed) writer.close(entry.closed)
   }
   await printer.end()
-  noteCoverage(io, undefined, writer.caveats, supply.caveats)
+  const { 'late-close': lateCloses = 0, 'pending-limit': expired = 0 } = buffer.list.caveats
+  noteCoverage(io, undefined, writer.caveats, supply.caveats, { 'late-close': lateCloses, 'pending-limit': expired })
   for (const note of writer.listNotes(supply.advice)) io.note(note)
 }
 

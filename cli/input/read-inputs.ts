@@ -3,6 +3,7 @@ import { resolve } from 'node:path'
 import type { Decryption, FrameList, InputForm, LookAhead, ReadOptions, SourceInput } from '../../codec/index.ts'
 import {
   createLookAhead,
+  formatNames,
   captureForm,
   decompressFile,
   describeUnsupported,
@@ -207,7 +208,10 @@ export async function listInputs(
   const folders: string[] = []
   const locate = createLocator(io)
   for (const name of names) {
-    const inside = name === '-' ? undefined : await listFolder(name, io)
+    const tooDeep: string[] = []
+    const inside = name === '-' ? undefined : await listFolder(name, io, tooDeep)
+    if (tooDeep.length > 0)
+      note(`Not searched, because more than ${MAX_DEPTH} folders deep: ${formatNames(tooDeep.map(visibleText))}.`)
     if (inside) folders.push(name)
     else files.push(toListedFile(name, locate(name)))
     for (const path of inside ?? []) if (!keyLogs.has(path)) files.push(toListedFile(path, locate(path), name))
@@ -240,6 +244,7 @@ export async function listInputs(
 async function listFolder(
   folder: string,
   io: Io,
+  tooDeep: string[] = [],
   depth = 0,
   visited = new Set<string>(),
 ): Promise<string[] | undefined> {
@@ -247,12 +252,13 @@ async function listFolder(
   if (!entries) return undefined
   // A link, such as `current`, can lead to a folder a second time.
   const realPath = findRealPath(folder, io) ?? folder
+  if (depth > MAX_DEPTH && entries.length > 0) tooDeep.push(folder)
   if (depth > MAX_DEPTH || visited.has(realPath)) return []
   visited.add(realPath)
   const isOfBroker = (path: string): boolean => storedKind(path) !== undefined
   const paths: string[][] = []
   for (const entry of entries) {
-    const inside = await listFolder(entry, io, depth + 1, visited)
+    const inside = await listFolder(entry, io, tooDeep, depth + 1, visited)
     // A folder with a name such as `last-checkpoint` must not be opened as a file.
     paths.push(inside && (inside.some(isOfBroker) || isOfBroker(entry)) ? inside : [entry])
   }

@@ -11,9 +11,9 @@ export function setBounded<Key, Value>(map: Map<Key, Value>, key: Key, value: Va
   for (const oldest of map.keys()) if (map.delete(oldest) && map.size <= MAX_ENTRIES * 0.9) return
 }
 
-/** Adds to the list, and evicts its oldest items when it is full. */
-export function pushBounded<Item>(items: Item[], item: Item): void {
-  if (items.push(item) > MAX_ENTRIES) items.splice(0, MAX_ENTRIES * 0.1)
+/** Adds to the list, and evicts its oldest items when it is full. Returns how many it has evicted. */
+export function pushBounded<Item>(items: Item[], item: Item): number {
+  return items.push(item) > MAX_ENTRIES ? items.splice(0, MAX_ENTRIES * 0.1).length : 0
 }
 
 const SLOTS = 1 << 10

@@ -28,6 +28,21 @@ const CAVEATS = {
     'response was not compared with its request, because a large input is sampled',
     'responses were not compared with their requests, because a large input is sampled',
   ],
+  'unchecked-batch': [
+    'skipped',
+    'batch was not fully checked for findings or its compression ratio, because a large input is sampled',
+    'batches were not fully checked for findings or their compression ratio, because a large input is sampled',
+  ],
+  'unchecked-key': [
+    'skipped',
+    'key was not compared with later ones, because it is too long or there are too many',
+    'keys were not compared with later ones, because they are too long or too many',
+  ],
+  'dropped-event': [
+    'skipped',
+    'old event was not checked for findings, because there are too many of its kind',
+    'old events were not checked for findings, because there are too many of their kind',
+  ],
   'unawaited-transaction': [
     'skipped',
     'frame was filtered or printed before its transaction had an outcome, because a pipe or the tap cannot wait longer',

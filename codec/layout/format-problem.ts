@@ -268,7 +268,8 @@ export function adviseOnProblem(problem: Problem): Advice {
     ? `In ${subject}`
     : `At 0x${hexDigits(problem.start)}${subject === '' ? ':' : ','} ${subject}`
   const { text, remedy } = toAdvice(wordingOf(problem), lead)
-  return { text: visibleText(text), remedy: remedy && visibleText(remedy) }
+  const limit = problem.isLastListed ? ' Further problems of this kind are not listed.' : ''
+  return { text: visibleText(text) + limit, remedy: remedy && visibleText(remedy) }
 }
 
 /** One or two sentences with the offset, the path, what was expected and what was found. */

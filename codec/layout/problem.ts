@@ -124,6 +124,11 @@ export interface Problem {
   readonly least?: number
   /** For truncated bytes: whether they end inside a varint, whose full length is unknown. */
   readonly inVarint?: true
+  /**
+   * Set if the layout lists no further problem with this code.
+   * @internal
+   */
+  readonly isLastListed?: true
   /** For a wrong checksum. */
   readonly cause?: CrcCause
   /** For a wrong checksum: its algorithm, and the bytes that it should cover. */

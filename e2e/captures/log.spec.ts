@@ -67,7 +67,7 @@ test('a log names its markers and transactions, and its strip and rows select ea
       /^1\s+Commit marker\s+commits offset 0\s+2000\s+1\s+–/,
       /^2\s+1 record\s+"oops"\s+aborted at offset 3/,
       /^3\s+Abort marker\s+aborts offset 2/,
-      /^4\s+1 record\s+"zombie"\s+end not seen: open, no marker in these files/,
+      /^4\s+1 record\s+"zombie"\s+end not seen: open in these files/,
     ],
     { useInnerText: true },
   )

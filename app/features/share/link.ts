@@ -7,6 +7,7 @@ import { getApi, SIDES, visibleText, type Side } from '../../../codec/index.ts'
 import { defaultVersion } from '../../routing/route-of.ts'
 import type { ViewChoice } from '../pane/pane-view.ts'
 import { decodeFragment, encodeFragment, type EditedSides } from '../../document/link-fragment.ts'
+import { warn } from '../../ui/messages.ts'
 
 /** What a link shows. Only edited sides have bytes. */
 export interface LinkState extends EditedSides {
@@ -53,7 +54,14 @@ export interface LinkParts {
 }
 
 /** The limit for both the `open` and the `as` parameters of a link. It is more than anybody chooses by hand. */
-export const MAX_LINKED_NODES = 100
+const MAX_LINKED_NODES = 100
+
+/** The values of a parameter that a link can repeat. */
+export function readRepeated(query: URLSearchParams, name: string): string[] {
+  const all = query.getAll(name)
+  if (all.length > MAX_LINKED_NODES) warn(`This link has too many "${name}" parameters. Only the first 100 are used.`)
+  return all.slice(0, MAX_LINKED_NODES)
+}
 
 /** The name of a parameter in a link to pasted frames. The second frame's has a 2. */
 export const nameForFrame = (index: number, name: string): string => (index === 0 ? name : `${name}${index + 1}`)
@@ -126,8 +134,8 @@ export function decodeLink(location: {
     }
   const side = SIDES.find((known) => known === query.get('side'))
   const at = query.get('at') ?? undefined
-  const open = query.getAll('open').slice(0, MAX_LINKED_NODES).map(parseNode)
-  const formats = query.getAll('as').slice(0, MAX_LINKED_NODES).flatMap(parseFormat)
+  const open = readRepeated(query, 'open').map(parseNode)
+  const formats = readRepeated(query, 'as').flatMap(parseFormat)
   const state: LinkState = {
     api: api.name,
     version,

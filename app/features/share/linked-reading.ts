@@ -1,7 +1,7 @@
 /** Parses the query that paste-link.ts writes. It is apart, because the decoder reads links before it writes any. */
 import { type Format, type FrameSpec, SIDES } from '../../../codec/index.ts'
 import type { Formats } from '../../document/source.ts'
-import { MAX_LINKED_NODES, nameForFrame } from './link.ts'
+import { nameForFrame, readRepeated } from './link.ts'
 
 /** How a link reads one frame. What its spec leaves out is detected. */
 export interface LinkedReading {
@@ -12,7 +12,7 @@ export interface LinkedReading {
 }
 
 export function parseReading(query: URLSearchParams, index = 0): LinkedReading {
-  const getAll = (name: string): string[] => query.getAll(nameForFrame(index, name)).slice(0, MAX_LINKED_NODES)
+  const getAll = (name: string): string[] => readRepeated(query, nameForFrame(index, name))
   const side = SIDES.find((known) => known === getAll('side')[0])
   const [format] = getAll('format') as Format[]
   const numbers = (['apiKey', 'version', 'headerVersion', 'sizeWidth'] as const).flatMap((name) => {

@@ -1,6 +1,7 @@
 /** The last answers to the exercises, stored in this browser beside their ticks. */
 import { decodeFrame, secrecyOfLayout } from '../../../codec/index.ts'
 import { readEntries, updateEntry } from '../../features/course/stored-progress.ts'
+import { warn } from '../../ui/messages.ts'
 
 export const MAX_ANSWER_LENGTH = 65_536
 
@@ -22,6 +23,7 @@ export function readProgress(id: string): ExerciseProgress {
 
 /** Stores an answer, unless it is too long or has a secret. `frame` is the frame that `text` encodes. */
 export function saveAnswer(id: string, text: string | undefined, frame: Uint8Array, isWholeFrame = false): void {
+  if (text !== undefined && text.length > MAX_ANSWER_LENGTH) warn('This answer is too long to be stored.')
   const isStored =
     text !== undefined && text.length <= MAX_ANSWER_LENGTH && secrecyOfLayout(decodeFrame(frame)) !== 'secret'
   updateEntry('exercises', id, { text: isStored ? text : undefined, isWholeFrame })

@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { encodeRecords, utf8Encode } from '../../../codec/index.ts'
 import { listRecordings } from '../../../codec/testdata/recordings.ts'
-import { someOf } from '../../../codec/testdata/runs.ts'
 import { Scene, toCapture } from '../../../codec/testdata/scene.ts'
 import { fetch, onTopic, times } from '../../../codec/testdata/scene-steps.ts'
 import { runWith } from '../../testing/fake-io.ts'
@@ -16,7 +15,7 @@ const linesOf = async (input: Uint8Array, ...args: string[]): Promise<string[]> 
 const shows = (line: string, mark: string): boolean =>
   /(?: \[[^\]]*\])*$/.exec(line.slice(-200))![0].includes(`[${mark}]`)
 
-describe.each(someOf(listRecordings(), (path) => /transaction|txn|compact|streams/.test(path)))('%s', (path) => {
+describe.each(listRecordings())('%s', (path) => {
   it('has exactly the rows with a mark selected by it, and the others by its negation', async () => {
     const input = readFileSync(path)
     const all = await linesOf(input, 'records')

@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import { describe, expect, it } from 'vitest'
 import { concat } from '../../../codec/bytes/byte-arrays.ts'
-import { encodeRecords, ERROR } from '../../../codec/index.ts'
+import { ConversationWriter, encodeRecords, ERROR, parseFilter, utf8Decode } from '../../../codec/index.ts'
+import { NO_SCHEMAS } from '../../../codec/nested/values/types.ts'
 import { readRecords } from '../../../codec/public/read-capture.ts'
 import { type Body, Scene, toCapture } from '../../../codec/testdata/scene.ts'
 import { batchOf, fetch, type Link, produce, produced, times } from '../../../codec/testdata/scene-steps.ts'
@@ -169,6 +170,19 @@ describe('a transaction that timed out', () => {
     expect(summary).toContain('timed out')
     expect(summary).not.toContain('aborted')
   })
+})
+
+it.each([
+  ['', 'after a second', '[end not seen]'],
+  ['-aborted', 'only at its end', ''],
+])('with the filter "%s", live output of records goes on %s of an open transaction', (filter, _, expected) => {
+  const scene = new Scene()
+  write(scene.connect())
+  const writer = new ConversationWriter(scene.list, { filter: parseFilter(filter), schemas: () => NO_SCHEMAS })
+  for (const [index, bytes] of scene.frames.entries()) writer.take(index, bytes, [])
+  expect(writer.output()).toHaveLength(0)
+  writer.wait(1000)
+  expect(/\[end not seen\]|$/.exec(utf8Decode(writer.output()))![0]).toBe(expected)
 })
 
 it('says when a pipe could not wait for a marker', { tags: 'slow' }, async () => {

@@ -51,6 +51,8 @@ const endOf = (batch: BatchCursor): Long => addToLong(longAt(batch.bytes, batch.
 export class TransactionEndings {
   /** Grows when a frame says more about a producer of which an outcome was given as unknown. */
   lateEndings = 0
+  /** Whether any frame so far has a batch of a transaction. */
+  hasTransactions = false
   readonly #clusters = new Clusters()
   /** By cluster and producer id. */
   readonly #producers = new Map<string, ProducerEndings>()
@@ -164,6 +166,7 @@ export class TransactionEndings {
   #learnSent(frame: PlacedFrame, data: PartitionData): void {
     for (const batch = this.#open(data); batch.next();) {
       if (!batch.isTransactional) continue
+      this.hasTransactions = true
       const { producerId, baseSequence } = batch
       const endings = this.#producers.get(this.#producerKey(frame, producerId))
       this.#partitionOf(frame, data).of(producerId).addSent(toSending(frame, batch), baseSequence, endings)
@@ -204,6 +207,7 @@ export class TransactionEndings {
     let isWhole = false
     for (const batch = this.#open(data); batch.next();) {
       isWhole = !batch.isTruncated
+      this.hasTransactions ||= batch.isTransactional
       if (batch.isLegacy || (batch.isControl && !isWhole)) continue
       const offset = longAt(batch.bytes, batch.start)
       const from = hasGaps || end === undefined || end > offset ? offset : end

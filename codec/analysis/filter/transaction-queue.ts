@@ -25,6 +25,8 @@ export class TransactionQueue<Item> {
   constructor(
     private readonly reader: RecordReader,
     private readonly notes: RecordNotes,
+    /** Without it, live input waits only briefly also for a transaction that is still open. */
+    private readonly awaitsOpen = true,
   ) {}
 
   get isEmpty(): boolean {
@@ -58,7 +60,9 @@ export class TransactionQueue<Item> {
     const state = this.reader.findUndecided(held.frames)
     if (state === undefined) return false
     // After a refused commit, only a marker can decide, and a producer's traffic has none.
-    const hasWaitedEnough = state === 'unproven' && isOverdue(Math.max(held.since, this.#news.since), this.#waitedMs)
+    const isBrief = state === 'unproven' || !this.awaitsOpen
+    const since = this.awaitsOpen ? Math.max(held.since, this.#news.since) : held.since
+    const hasWaitedEnough = isBrief && isOverdue(since, this.#waitedMs)
     if (this.#bytes < MAX_HELD_BYTES && !hasWaitedEnough) return true
     this.notes.addFault('unawaited-transaction')
     return false

@@ -1,4 +1,6 @@
 /** A frame as the parts of the model, and the rules for findings, see it. */
+import { pushBounded } from '../../conversation/bounded-collections.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
 import type { ListedFrame } from '../../conversation/message-body.ts'
 import type { FrameDetails } from '../facts/frame-details.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
@@ -21,6 +23,11 @@ export interface RequestSummary {
   writes: readonly Write[] | undefined
   /** The decoded fields, for the APIs of groups and transactions. */
   body: object | undefined
+}
+
+/** Adds to a list that findings read. What that evicts is counted in the coverage. */
+export function pushEvent<Event>(list: FrameList, events: Event[], event: Event): void {
+  list.addCaveat('dropped-event', pushBounded(events, event))
 }
 
 /** Its bytes and details are valid only during the call. */

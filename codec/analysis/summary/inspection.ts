@@ -155,7 +155,7 @@ export class Inspection {
     if (this.list.isComplete(index))
       this.list.addCaveat('wrong-crc', countWrongCrcs(bytes, this.notes.details.recordSets, this.notes.topicOf))
     const client = session.connection.clientId ?? ''
-    this.loads.add(index, bytes, this.notes.details.recordSets, client, onBatch)
+    this.list.addCaveat('unchecked-batch', this.loads.add(index, bytes, this.notes.details.recordSets, client, onBatch))
   }
 
   #inspectResponse(frame: SeenFrame): void {

@@ -38,18 +38,21 @@ export class RecordLoads {
   readonly #samples = new Map<string, Sample>()
   readonly #batches = new BatchCursor()
   #decompressed = 0
+  /** The batches of the current frame that are not in the sample. */
+  #unsampled = 0
 
   constructor(readonly decompressors?: Decompressors) {}
 
-  /** Add frames in order. `onBatch` gets the batches that are uncompressed or in the sample. */
+  /** Add frames in order. `onBatch` gets the batches that are uncompressed or in the sample. Returns how many are not. */
   add(
     frame: number,
     bytes: Uint8Array,
     sets: readonly RecordSet[],
     client: string,
     onBatch: (batch: OpenedBatch) => void,
-  ): void {
+  ): number {
     const loads: RecordLoad[] = []
+    this.#unsampled = 0
     for (const set of sets) {
       if (loads.at(-1)?.topic !== set.topic)
         loads.push({ topic: set.topic, batches: 0, records: 0, bytes: 0, uncompressedBytes: 0 })
@@ -58,6 +61,7 @@ export class RecordLoads {
     for (const { topic, batches, records, bytes: size, uncompressedBytes } of loads)
       for (const value of [frame, topic, batches, records, size, uncompressedBytes])
         this.#ints.push(Math.min(Math.round(value), 2 ** 31 - 1))
+    return this.#unsampled
   }
 
   of(frame: number): readonly RecordLoad[] {
@@ -123,6 +127,7 @@ export class RecordLoads {
     const sample = this.#samples.get(key) ?? { batches: 0, bytes: 0, uncompressedBytes: 0 }
     if (sample.batches === 0) setBounded(this.#samples, key, sample)
     const isWanted = sample.batches++ % SAMPLE_EVERY === 0 || this.#decompressed < MAX_EXACT_BYTES
+    if (!isWanted) this.#unsampled++
     const result =
       codec && isWanted
         ? decompressContent(codec, batch.subarray(BATCH_HEADER), { decompressors: this.decompressors })

@@ -1,5 +1,5 @@
 /** Decides which schema an id or a topic has, from file names, registry responses, ids.json files and the user's choices. */
-import { combineSchemas, isRegistryTarget } from './schema-by-id.ts'
+import { combineSchemas, isRegistryTarget, MAX_TRIED } from './schema-by-id.ts'
 import type { SchemaBinding, SchemaProblem, Schemas, ValueSchema } from '../values/types.ts'
 import type { SchemaDocument } from './document.ts'
 import { addTo, contradicts, foldersOf, isWithinFolder, PathIndex } from './nearest-file.ts'
@@ -101,6 +101,9 @@ export class Binder {
     if (usable.length === 0) return undefined
     const what = describeTarget(target)
     const schema = combineSchemas(usable, isHistory ? undefined : what)
+    const count = new Set(usable.map(({ signature }) => signature)).size
+    const message = `Only ${MAX_TRIED} of the ${count} different schemas for ${what} are tried.`
+    if (count > MAX_TRIED) this.problems.push({ file: schema.file, severity: 'warning', message })
     const bad = claims.find((claim) => !claim.schema)
     if (isHistory || (!schema.rivals && !bad)) return schema
     const doubt = schema.rivals

@@ -3,13 +3,13 @@ import type { Framing } from './framing.ts'
 import type { RecordPart, Schemas, ValueSchema } from '../values/types.ts'
 
 /** Different schemas that are tried for one id or topic. */
-const MAX_RIVALS = 20
+export const MAX_TRIED = 21
 
 /** The first schema, with the others that differ from it as its rivals. With `what`, they are a reason for doubt. */
 export function combineSchemas(schemas: readonly ValueSchema[], what?: string): ValueSchema {
   const distinct = new Map<string, ValueSchema>()
   for (const schema of schemas.flatMap((one) => [one, ...(one.rivals ?? [])]))
-    if (distinct.size <= MAX_RIVALS && !distinct.has(schema.signature)) distinct.set(schema.signature, schema)
+    if (distinct.size < MAX_TRIED && !distinct.has(schema.signature)) distinct.set(schema.signature, schema)
   const [first, ...rivals] = [...distinct.values()] as [ValueSchema, ...ValueSchema[]]
   if (rivals.length === 0) return first
   if (what === undefined) return { ...first, rivals }

@@ -116,8 +116,9 @@ export class ConversationWriter {
         decompressors: options.decompressors,
       })
     const printsRecords = format === 'text' && options.schemas !== undefined
-    if (this.#records && (printsRecords || options.filter?.usesTransactions === true))
-      this.#undecided = new TransactionQueue(this.#records.reader, this.#records.notes)
+    const usesTransactions = options.filter?.usesTransactions === true
+    if (this.#records && (printsRecords || usesTransactions))
+      this.#undecided = new TransactionQueue(this.#records.reader, this.#records.notes, usesTransactions)
     if (format === 'jsonl') this.#lines = new JsonLines(list, options.holdsLastLine === true || terms.length > 0)
     if (format === 'pcapng') this.#parts.push((this.#packets = new PcapngWriter(list)).head)
     if (this.#lines ?? this.#packets) this.#omissions = new OmissionLog(list)

@@ -55,6 +55,10 @@ function upgrade(recorded: RecordedRun): string[] {
   return Array.isArray(skipped) && skipped.length > 0 ? ['--show-secrets'] : []
 }
 
+/** Another step for 2.0.0: the CSV of records has a new last column, and the others stay. */
+const withoutNewColumn = (out: string): string =>
+  /^.*,marks,transaction\r\n/.test(out) ? out.replace(/,\w*\r\n/g, '\r\n') : out
+
 /** Reads named files from the repository, and `input` as standard input. `goneFiles` are listed, but cannot be read. */
 function withFiles({ input, goneFiles = [] }: RecordedRun): Partial<Io> {
   const read = (name = '-') =>
@@ -108,7 +112,7 @@ describe.each(CLI_RELEASES)('the CLI of %s', (release) => {
     expect(status).toBe(recorded.status)
     const reviver = recorded.command.includes('failover.hex') ? keepReleased : keepBestReading
     if ('json' in recorded) expect(JSON.parse(out, reviver)).toMatchObject(withAnyWording(recorded.json))
-    else if ('stdout' in recorded) expect(out).toBe(recorded.stdout)
+    else if ('stdout' in recorded) expect(withoutNewColumn(out)).toBe(recorded.stdout)
     else expect(out).toContain(recorded.contains)
   })
 })

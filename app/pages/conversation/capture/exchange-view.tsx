@@ -176,6 +176,7 @@ function ExchangeHead({ exchange, storesEdits, shown, current, onBack, heading }
   const listed = (current === 0 ? (request ?? response) : response)!.bytes
   const isEdited = useDocument(document, ({ bytes }) => bytes !== listed && !sameBytes(bytes, listed))
   const noun = heading?.noun ?? 'exchange'
+  const transaction = !isEdited && <OpenedTransaction exchange={exchange.frame} document={document} />
   const details = visibleText(row.details.join(' · '))
   return (
     <header className="exchange-head">
@@ -192,9 +193,13 @@ function ExchangeHead({ exchange, storesEdits, shown, current, onBack, heading }
           </p>
         )}
         {heading ? (
-          <p>{heading.about}</p>
+          <p>
+            {transaction}
+            {heading.about}
+          </p>
         ) : (
           <p translate="no">
+            {transaction}
             {[server === '' ? client : `${client} to ${server}`, id !== undefined && `correlation id ${String(id)}`]
               .filter(Boolean)
               .join(', ')}
@@ -208,7 +213,6 @@ function ExchangeHead({ exchange, storesEdits, shown, current, onBack, heading }
           </p>
         )}
       </div>
-      {!heading && !isEdited && <OpenedTransaction exchange={exchange.frame} document={document} />}
       <span className="exchange-steps">
         <IconButton icon="up" label={`Previous ${noun} (K)`} onClick={() => conversation.step(-1)} />
         <IconButton icon="down" label={`Next ${noun} (J)`} onClick={() => conversation.step(1)} />

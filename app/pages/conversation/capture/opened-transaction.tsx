@@ -39,8 +39,9 @@ export function OpenedTransaction({ exchange, document }: OpenedTransactionProps
   const mark = known?.exchange === exchange ? known.batches.find((one) => one.start === start)?.mark : undefined
   return (
     mark !== undefined && (
-      <span className="exchange-transaction">
-        Transaction of this batch: <b>{mark}</b>
+      <span>
+        Transaction <b>{mark}</b>
+        {' · '}
       </span>
     )
   )

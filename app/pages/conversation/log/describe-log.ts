@@ -23,7 +23,7 @@ export const formatOffsets = (first: number, last: number): string => (first >= 
 /** `isAlone` is set for a segment without its folder, which is not joined with other segments. */
 export function describeTransaction({ kind, offsets: [first, last] }: TransactionPart, isAlone: boolean): string {
   const files = isAlone ? 'this file' : 'these files'
-  if (kind === 'open') return `end not seen: open, no marker in ${files}`
+  if (kind === 'open') return `end not seen: open in ${files}`
   if (kind === 'undecided') return 'end not seen: offsets are missing'
   if (kind === 'committed' || kind === 'aborted') return first === undefined ? kind : `${kind} at offset ${first}`
   if (first === undefined) return `${kind}s no record seen in ${files}`

@@ -99,11 +99,15 @@ export const keyInTwoPartitions: FindingRule = ({ model, notes, report }) => {
       // A topic that is created again has new logs.
       const isCurrent = (other: Partition): boolean => log.topic.partitions.get(other.index) === other.current
       let isReported = false
+      let unstored = 0
       forEachKey(records, (start, end, record) => {
-        if (isReported || end - start > MAX_KEY_BYTES) return
+        const isTooLong = end - start > MAX_KEY_BYTES
+        if (isTooLong) unstored++
+        if (isReported || isTooLong) return
         const hash = hashOf(records, start, end) ^ topic
         const first = keys.get(hash)
-        if (!first && keys.size < MAX_KEYS)
+        if (!first && keys.size >= MAX_KEYS) unstored++
+        else if (!first)
           keys.set(hash, {
             key: records.slice(start, end),
             log,
@@ -119,6 +123,7 @@ export const keyInTwoPartitions: FindingRule = ({ model, notes, report }) => {
         )
           isReported = report(frame, String(topic), () => draft(frame, batch, record, first))
       })
+      frame.list.addCaveat('unchecked-key', unstored)
     },
   }
 }

@@ -57,7 +57,10 @@ export const wrongOffsetDeltas: FindingRule = ({ notes, report }) => {
   const reported = new Map<number, number>()
   return {
     batch(frame, batch) {
-      if (checkedRecords >= MAX_EXACT_RECORDS && batches++ % SAMPLE_EVERY !== 0) return
+      if (checkedRecords >= MAX_EXACT_RECORDS && batches++ % SAMPLE_EVERY !== 0) {
+        frame.list.addCaveat('unchecked-batch')
+        return
+      }
       const { bytes } = frame
       const { offset, records, set } = batch
       checkedRecords += int32At(bytes, offset + BATCH_OFFSETS.recordCount)
