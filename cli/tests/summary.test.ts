@@ -110,14 +110,14 @@ it('names seven failing clients of one broker', async () => {
   ])
 })
 
-it.each(['jsonl', 'pcapng'])('finds the same in a capture saved as %s, which has only frames', async (format) => {
+it.each(['jsonl', 'pcapng'])('finds the same in a capture saved as %s; JSON Lines have only frames', async (format) => {
   const input = capture('clients/failing-clients')
   const [original, saved] = [
     await summaryOf(input),
     await summaryOf((await runWith(['frames', '-f', format], input)).bytes),
   ]
   expect(saved.findings.map(({ message }) => message)).toEqual(
-    original.findings.flatMap(({ message, filter }) => (filter === null ? [] : message)),
+    original.findings.flatMap(({ message, filter }) => (filter === null && format === 'jsonl' ? [] : message)),
   )
   expect(saved.clients).toEqual(original.clients)
 })
@@ -207,16 +207,5 @@ it.each(['java-client', 'clients/failing-clients'])(
       expect(out).not.toMatch(/NaN|undefined|Infinity/)
     })
     await fc.assert(property, { numRuns: runs(20) })
-  },
-)
-
-it.each(['consumer/unreachable-address', 'consumer/unreachable-host'])(
-  'finds the same in a pcapng copy of %s',
-  async (name) => {
-    const listFindings = async (input: Uint8Array) =>
-      (await summaryOf(input)).findings.map(({ id, severity, count }) => [id, severity, count])
-    const { bytes } = await runWith(['frames', '-f', 'pcapng'], capture(name))
-    expect(await listFindings(bytes)).toEqual(await listFindings(capture(name)))
-    expect(String(await listFindings(bytes))).toContain('unreachable')
   },
 )

@@ -3,6 +3,7 @@
  * docs/json-output.md describes its JSON. Here, times are in microseconds.
  */
 import type { ExchangeGap } from '../net/byte-stream.ts'
+import type { ConnectionFacts } from './connection-facts.ts'
 
 const VERSION = 1
 const SCOPES = ['connection', 'client', 'all'] as const
@@ -24,6 +25,7 @@ export interface UnseenMark {
   readonly tapTime?: number
   /** The packet is the last of a frame whose size is too large: the rest was never sent. */
   readonly endsFrame?: boolean
+  readonly facts?: ConnectionFacts
 }
 
 export function joinMarks(first: UnseenMark | undefined, second: UnseenMark | undefined): UnseenMark | undefined {
@@ -34,7 +36,7 @@ export function joinMarks(first: UnseenMark | undefined, second: UnseenMark | un
 
 /** `origin` is added to all times. `numberOf` gives the number by which the file knows a connection. */
 export function markToJson(
-  { exchanges = 0, gaps = [], tapEnds = [], tapTime, endsFrame }: UnseenMark,
+  { exchanges = 0, gaps = [], tapEnds = [], tapTime, endsFrame, facts }: UnseenMark,
   origin = 0,
   numberOf = (connection: number): number => connection,
 ): string {
@@ -53,6 +55,11 @@ export function markToJson(
     ...(tapEnds.length > 0 && { tapEnds: tapEnds.map(toSeconds) }),
     ...(tapTime !== undefined && { tapTime: toSeconds(tapTime) }),
     ...(endsFrame && { endsFrame }),
+    facts: facts && {
+      ...facts,
+      connection: numberOf(facts.connection),
+      lost: facts.lost && { from: toSeconds(facts.lost.from), to: toSeconds(facts.lost.to) },
+    },
   })
 }
 
@@ -63,7 +70,7 @@ const areNumbers = (value: unknown): value is number[] => Array.isArray(value) &
 
 /** Undefined if the mark is damaged, or of a later version. `origin` is subtracted from all times. */
 export function markFromJson(json: unknown, origin = 0): UnseenMark | undefined {
-  const { version, exchanges = 0, gaps = [], tapEnds = [], tapTime, endsFrame } = Object(json) as Json
+  const { version, exchanges = 0, gaps = [], tapEnds = [], tapTime, endsFrame, facts } = Object(json) as Json
   if (version !== VERSION || !isNumber(exchanges) || !Array.isArray(gaps) || !areNumbers(tapEnds)) return undefined
   const toMicros = (seconds: number): number => Math.round(seconds * 1e6) - origin
   const omissions = gaps.flatMap((gap): Omission | [] => {
@@ -79,5 +86,22 @@ export function markFromJson(json: unknown, origin = 0): UnseenMark | undefined 
     tapEnds: tapEnds.map(toMicros),
     ...(isNumber(tapTime) && { tapTime: toMicros(tapTime) }),
     ...(endsFrame === true && { endsFrame }),
+    ...(isNumber((Object(facts) as Json).connection) && { facts: factsFromJson(facts as Json, toMicros) }),
+  }
+}
+
+function factsFromJson(json: Json, toMicros: (seconds: number) => number): ConnectionFacts {
+  const { connection, isOlder, lost, protocol, isSilent, tlsFailure } = json
+  const { from, to } = Object(lost) as Json
+  const { by, alert, hasAlert } = Object(tlsFailure) as Json
+  return {
+    connection: connection as number,
+    isOlder: isOlder === true,
+    isSilent: isSilent === true,
+    ...(isNumber(from) && isNumber(to) && { lost: { from: toMicros(from), to: toMicros(to) } }),
+    ...((protocol === 'tls' || protocol === 'other') && { protocol }),
+    ...((by === 'client' || by === 'broker') && {
+      tlsFailure: { by, hasAlert: hasAlert === true, ...(isNumber(alert) && { alert }) },
+    }),
   }
 }

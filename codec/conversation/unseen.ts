@@ -1,4 +1,5 @@
 /** What a list lacks by our own doing: exchanges that were left out of a saved file, and the time after a tap ended. */
+import { applyFacts } from './connection-facts.ts'
 import type { UnseenMark } from './unseen-mark.ts'
 import type { Connection, FrameList } from './frame-list.ts'
 import type { FrameIndex, Micros } from './units.ts'
@@ -10,7 +11,7 @@ export function addMark(
   connectionsOf: (number: number) => readonly Connection[],
 ): void {
   if (!mark) return list.addCaveat('unreadable-mark')
-  const { exchanges = 0, gaps = [], tapEnds = [] } = mark
+  const { exchanges = 0, gaps = [], tapEnds = [], facts } = mark
   list.addCaveat('omitted-exchange', exchanges)
   for (const gap of gaps) {
     if (gap.scope === 'all') list.omitted.push(gap)
@@ -21,6 +22,8 @@ export function addMark(
       }
   }
   for (const time of tapEnds) addTapEnd(list, time)
+  const latest = facts && connectionsOf(facts.connection).at(-1)
+  if (latest) applyFacts(latest, facts)
 }
 
 export function addTapEnd(list: FrameList, time: Micros): void {

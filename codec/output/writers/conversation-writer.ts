@@ -1,4 +1,5 @@
 /** Writes a conversation as text, JSON Lines, pcapng or raw frames: filtered, and with its secrets masked. */
+import { listFramelessConnections } from '../../conversation/connection-facts.ts'
 import { concat } from '../../bytes/byte-arrays.ts'
 import { formatQuantity } from '../../bytes/quantities.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
@@ -90,7 +91,6 @@ export class ConversationWriter {
   #timelyNames = 0
   #hasMatches = false
   #writtenFrames = 0
-  readonly #writtenAttempts = new Set<number>()
   #notes: ConversationNotes | undefined
   #parts: Uint8Array[] = []
   #text = ''
@@ -223,10 +223,9 @@ export class ConversationWriter {
     this.#writeDecided()
   }
 
-  /** Writes a failed attempt to connect. Only pcapng can hold it. If no frame is left out, `end` writes them all. */
+  /** Writes a connection without frames, such as a failed attempt. Only pcapng can hold it. If no frame is left out, `end` writes them all. */
   attempt(connection: Connection): void {
-    if (!this.#packets || this.#writtenAttempts.has(connection.index)) return
-    this.#writtenAttempts.add(connection.index)
+    if (!this.#packets || this.#packets.has(connection)) return
     this.#parts.push(this.#packets.attempt(connection, this.#list.start + (connection.time ?? 0)))
   }
 
@@ -314,11 +313,16 @@ export class ConversationWriter {
     write()
   }
 
-  /** Findings also rest on failed attempts to connect, and on how long the capture went on while one had no answer. */
+  /** Findings also rest on connections without frames, on lost packets, and on how long the capture went on. */
   #completeCopy(packets: PcapngWriter): void {
     const { connections, start, endTime } = this.#list
-    for (const connection of connections) if (connection.failure !== undefined) this.attempt(connection)
-    if (connections.some(({ failure }) => failure === 'unanswered')) this.#parts.push(packets.extendTo(start + endTime))
+    for (const connection of listFramelessConnections(connections, (one) => packets.has(one) && !one.failure)) {
+      this.attempt(connection)
+      this.#writeClose(connection)
+    }
+    for (const connection of connections)
+      if (connection.gaps) this.#parts.push(packets.losses(connection, start + endTime))
+    this.#parts.push(packets.extendTo(start + endTime))
   }
 
   #writeMark(mark: UnseenMark, time: number): void {
@@ -327,8 +331,10 @@ export class ConversationWriter {
 
   #writeClose(connection: Connection): void {
     this.#lines?.close(connection)
-    if (this.#packets && connection.closed)
-      this.#parts.push(this.#packets.close(connection, this.#list.start + connection.closed.time))
+    if (!this.#packets || !connection.closed) return
+    const time = this.#list.start + connection.closed.time
+    if (connection.gaps) this.#parts.push(this.#packets.losses(connection, time))
+    this.#parts.push(this.#packets.close(connection, time))
   }
 
   #framesOf({ request, response }: Exchange): Frame[] | undefined {
