@@ -23,6 +23,7 @@ import {
 } from '../../codec/index.ts'
 import {
   findLeak,
+  jsonRecord,
   MESSAGE_KINDS,
   type Planted,
   plantRecord,
@@ -198,6 +199,29 @@ it.each([1, 2, 3, 4])('no output has the secret of a stream of codec %i whose ba
   // The low byte of the attributes.
   const damaged = frames[0]!.with(compressedStart! - 39, 0)
   await checkPlanted({ ...planted, frames: [damaged] }, secret, { kind: 'none', at: 0, byte: 0 }, false)
+})
+
+it.each([0, 1, 4])('no output has the password in the trace of a failed task, with the codec %i', async (codec) => {
+  const [secret] = fc.sample(SECRETS, 1) as [string]
+  const plantTrace = (trace: string) =>
+    plantRecord('Fetch', jsonRecord('status-task-pg-0', { state: 'FAILED', trace }), codec, 3)
+  const intact = { kind: 'none', at: 0, byte: 0 } as const
+  await checkPlanted(
+    await plantTrace(`No route to jdbc:postgresql://db/x?password=${secret}\n\tat A.b`),
+    secret,
+    intact,
+    false,
+  )
+  expect((await runWith(['records'], (await plantTrace('No route to db')).batch)).out).toContain('No route to db')
+})
+
+it.each([1, 2, 3, 4])('a saved batch of codec %i is called masked, and not corrupt', async (codec) => {
+  const { frames } = await plantRecord('Produce', RECORD_KINDS.task!('hunter-two'), codec, 3)
+  const saved = (await runWith(['frames', '-f', 'jsonl'], hexEncode(frames[0]!))).out
+  expect((await runWith(['records'], saved)).notes).toMatch(/^Skipped: 1 batch was masked when it was saved/)
+  const { out } = await runWith(['decode'], saved)
+  expect(out).toContain('they were masked when these bytes were saved or shared')
+  expect(out).not.toMatch(/Wrong checksum|stream is corrupt/)
 })
 
 it.each(Object.entries(MESSAGE_KINDS))(

@@ -22,6 +22,7 @@ const CAVEATS = {
     'printed record has a guessed encoding or columns',
     'printed records have a guessed encoding or columns',
   ],
+  'masked-batch': ['skipped', 'batch was masked when it was saved', 'batches were masked when they were saved'],
   'unpaired-response': ['skipped', 'response lacks its request', 'responses lack their request'],
   'unchecked-response': [
     'skipped',

@@ -222,6 +222,8 @@ export const CRC_CAUSES: Record<CrcCause, string> = {
   'range-from-magic': 'It was computed from the magic on, five bytes too early',
   'range-from-crc': 'It was computed from the CRC field on, while this field was still empty',
   'range-records-only': 'It was computed over the records alone, without the fields before them',
+  masked:
+    'The records are only asterisks: they were masked when these bytes were saved or shared, and the original may be sound',
   'changed-after': 'Either a byte was changed or the CRC was computed over other bytes',
 }
 

@@ -109,6 +109,7 @@ export type CrcCause =
   | 'range-from-magic'
   | 'range-from-crc'
   | 'range-records-only'
+  | 'masked'
   | 'changed-after'
 
 export interface Problem {

@@ -88,6 +88,10 @@ export function hasMask(bytes: Uint8Array): boolean {
   return bytes.some((byte) => (run = byte === ASTERISK ? run + 1 : 0) >= MIN_MASK_LENGTH)
 }
 
+/** Compressed records with a secret are masked whole. */
+export const isAllMasked = (content: Uint8Array): boolean =>
+  content.length >= MIN_MASK_LENGTH && content.every((byte) => byte === ASTERISK)
+
 const hex = (crc: number): string => `0x${hexDigits(crc, 8)}`
 const ZEROS = new Uint8Array(4)
 
@@ -102,6 +106,7 @@ function causeOf(
 ): CrcCause {
   const from = at + 4
   if (stored === 0) return 'zero'
+  if (isAllMasked(bytes.subarray(start + BATCH_HEADER, end))) return 'masked'
   if (stored === swapped(computed)) return 'byte-order'
   if (stored === other(bytes, from, end)) return otherCause
   const found = ranges.find(([, offset]) => {

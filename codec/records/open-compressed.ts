@@ -4,6 +4,7 @@ import { Layout } from '../layout/layout.ts'
 import { isBroken, type Problem, type ProblemCode, type Severity } from '../layout/problem.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import { Tape } from '../layout/tape.ts'
+import { isAllMasked } from './crc-problem.ts'
 import { formatCompressedSizes } from './compressed-sizes.ts'
 import { readInnerMessages } from './decode.ts'
 import { findCompressedRecords } from './find-compressed.ts'
@@ -81,7 +82,8 @@ function layOutContent(layout: Layout, holder: CompressedRecords, content: Decom
       if (!first) return tape
       // Records that are missing or garbled only follow from such a stream.
       if (stopsEarly) tape.problems.push(...tape.problems.splice(0).filter(({ severity }) => !isBroken(severity)))
-      noteStream(tape, stream, holder.magic, kind && { codec: holder.codec, kind })
+      // The batch's CRC tells that.
+      if (!isAllMasked(compressed)) noteStream(tape, stream, holder.magic, kind && { codec: holder.codec, kind })
       return tape
     },
   )

@@ -3,6 +3,7 @@ import { crc32 } from '../bytes/crc32.ts'
 import { crc32c } from '../bytes/crc32c.ts'
 import { int32At, type Long, longAt } from '../bytes/numbers.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
+import { isAllMasked } from './crc-problem.ts'
 import { BATCH_OFFSETS, BatchCursor, MESSAGE_OFFSETS } from './batch-header.ts'
 import { codecOf } from './compression/codecs.ts'
 import { decompressContent, type Decompressors } from './decompress.ts'
@@ -35,7 +36,7 @@ export interface PlainRecord {
 }
 
 /** Why some or all records of a batch are missing. */
-export type BatchFault = 'truncated' | 'corrupt' | 'over-limit'
+export type BatchFault = 'truncated' | 'corrupt' | 'masked' | 'over-limit'
 type OnFault = (fault: BatchFault) => void
 
 const NO_HEADERS: readonly RecordHeader[] = []
@@ -208,6 +209,7 @@ function inflate(
   const codec = codecOf(attributes)
   const content = codec && decompressContent(codec, bytes, { magic, decompressors, scratch })
   if (content && !content.problem) return content
+  if (isAllMasked(bytes)) return { bytes: new Uint8Array(0), fault: 'masked' }
   return {
     bytes: content?.bytes ?? new Uint8Array(0),
     fault: content?.problem?.code === 'over-limit' ? 'over-limit' : 'corrupt',

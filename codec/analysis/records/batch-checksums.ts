@@ -1,8 +1,7 @@
 /** Finds the batches whose CRC is wrong, without reading their records. */
-import { ASTERISK } from '../../layout/secrets.ts'
 import { SecretScan } from '../../nested/secrets/secret-batches.ts'
 import { isSecretTopic } from '../../nested/secrets/secret-records.ts'
-import { hasMask } from '../../records/crc-problem.ts'
+import { hasMask, isAllMasked } from '../../records/crc-problem.ts'
 import { BATCH_HEADER } from '../../records/value.ts'
 import { type Batch, hasRightChecksum, listBatches } from '../../records/walk-records.ts'
 import type { RecordSet } from '../facts/frame-details.ts'
@@ -15,8 +14,7 @@ export const hasWrongCrc = ({ bytes, isTruncated }: Batch, topic: string | undef
 
 /** A masked record still has its key. Masked compressed content is all asterisks. */
 const hasSecrets = (batch: Uint8Array): boolean =>
-  batch.subarray(BATCH_HEADER).every((byte) => byte === ASTERISK) ||
-  new SecretScan(batch, {}).batches(0, batch.length).secrets.length > 0
+  isAllMasked(batch.subarray(BATCH_HEADER)) || new SecretScan(batch, {}).batches(0, batch.length).secrets.length > 0
 
 export function countWrongCrcs(
   bytes: Uint8Array,

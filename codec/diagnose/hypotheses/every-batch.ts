@@ -109,7 +109,7 @@ export function findWrongCrc(
   if (stored === computed || stored === crc32c(bytes, offset + 4, end)) return undefined
   const sent = bytes.subarray(start, end)
   const causes = [findCrcCause(sent, offset - start, stored), findCrcCause(fixed, BATCH_OFFSETS.crc, stored)]
-  const cause = causes.find((one) => one !== 'changed-after')
+  const cause = causes.find((one) => one !== 'changed-after' && one !== 'masked')
   if (!cause && hasMask(sent)) return undefined
   const [storedHex, computedHex] = [stored, computed].map((crc) => `0x${hexDigits(crc, 8)}`)
   return { offset, facts: { stored: storedHex!, computed: computedHex!, cause: cause ?? 'changed-after' } }

@@ -196,7 +196,7 @@ export const checksumChanges = (layout: Layout): readonly Splice[] =>
 export function* wrongChecksum(probe: Probe): Iterable<FixAttempt> {
   const severe = severeProblems(probe.layout)
   const [first] = severe
-  if (!first || severe.some(isStructural)) return
+  if (!first || first.cause === 'masked' || severe.some(isStructural)) return
   const changes = checksumChanges(probe.layout)
   yield {
     code: 'crc',
