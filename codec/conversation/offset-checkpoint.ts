@@ -1,5 +1,5 @@
 /** Reads the files in which a broker notes an offset for each partition, such as `replication-offset-checkpoint`. */
-import { textInBytes } from '../input/text-in-bytes.ts'
+import { textInBytes } from '../input/file/text-in-bytes.ts'
 
 /** The offsets by partition, such as `orders-0`. A version and a count precede the lines of topic, partition and offset. */
 export function parseOffsetCheckpoint(bytes: Uint8Array): Map<string, number> {

@@ -13,7 +13,7 @@
  * severe problem (root-cause.ts). An explanation with little evidence is only a possible cause (cause/doubts.ts). A `Meter`
  * limits the number of decodes, so that no input takes long.
  */
-import { MAX_SIZE_ERROR } from '../input/whole-frames.ts'
+import { MAX_SIZE_ERROR } from '../input/proof/whole-frames.ts'
 import { plainBytes } from '../bytes/plain-bytes.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'

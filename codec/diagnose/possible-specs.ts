@@ -12,7 +12,7 @@ import { type LengthForm, LENGTH_FORMS, writtenAt } from '../bytes/written-lengt
 import type { Format, FrameSpec } from '../frame/frame-spec.ts'
 import { hasHeader, hasSize, headerStart } from '../frame/frame-spec.ts'
 import { allFormats } from '../frame/nested-formats.ts'
-import { MAX_SIZE_ERROR } from '../input/whole-frames.ts'
+import { MAX_SIZE_ERROR } from '../input/proof/whole-frames.ts'
 import { MAX_FRAME_BYTES } from '../layout/problem.ts'
 
 /** What the user knows or chose; every field is optional. */

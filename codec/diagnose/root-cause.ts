@@ -1,6 +1,6 @@
 /** Locates the mistake: where the best explanation applies its fix, or else the field that caused the first problem. */
 import { int32At } from '../bytes/numbers.ts'
-import { areFrames } from '../input/whole-frames.ts'
+import { areFrames } from '../input/proof/whole-frames.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken, MAX_FRAME_BYTES, type Problem } from '../layout/problem.ts'
 import { type Foreign, type Explanation, isNested, type RootCause } from './diagnosis.ts'

@@ -16,11 +16,11 @@ import type {
   OddNumber,
   ParsedInput,
   SkipReason,
-} from './parsed-input.ts'
-import type { PrintedNote, PrintedRecord } from './tools/printed-record.ts'
+} from './model/parsed-input.ts'
+import type { PrintedNote, PrintedRecord } from './model/printed-record.ts'
 import type { SizeMeaning } from './prose/false-sizes.ts'
 import type { Understood } from './prose/understood.ts'
-import { listFormsIn } from './parsed-input.ts'
+import { listFormsIn } from './model/parsed-input.ts'
 import { CLIENT_LABELS } from './prose/clients.ts'
 import { formatWayToBytes, GET_BYTES_PAGE } from './prose/get-bytes.ts'
 

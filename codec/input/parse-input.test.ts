@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { hexEncode } from '../bytes/hex.ts'
 import { someOf } from '../testdata/runs.ts'
 import { formatInputProblem, formatUnderstood, isInputProblem, listInputForms, parseInput } from './parse-input.ts'
-import type { InputForm, InputProblem, ParsedInput } from './parsed-input.ts'
+import type { InputForm, InputProblem, ParsedInput } from './model/parsed-input.ts'
 
 function parsed(text: string, form?: InputForm): ParsedInput {
   const result = parseInput(text, form === undefined ? {} : { form })

@@ -5,7 +5,7 @@ import { judgeListedSize } from '../conversation/listed-size.ts'
 import { specOf } from '../conversation/listed-spec.ts'
 import type { FrameSink } from '../conversation/kafka-stream.ts'
 import { type ListedMismatch, OrderChecker } from '../conversation/response-checks.ts'
-import type { InputChunk } from '../input/parsed-input.ts'
+import type { InputChunk } from '../input/model/parsed-input.ts'
 import { endpointsOf } from '../net/byte-stream.ts'
 
 /** The memory overhead of a chunk, in bytes. */

@@ -1,7 +1,7 @@
 /** A text log with zeros around it gives its text, and binary data with zeros stays as it is. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { textInBytes } from '../input/text-in-bytes.ts'
+import { textInBytes } from '../input/file/text-in-bytes.ts'
 import { summarise } from '../public/read-capture.ts'
 import { runs } from '../testdata/runs.ts'
 import { chunksOf } from '../testdata/traffic/found-frames.ts'

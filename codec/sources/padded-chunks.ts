@@ -1,5 +1,5 @@
 /** Counts the zeros at the start and the end of a stream without keeping them in memory. */
-import { countLeadingZeros, countTrailingZeros, MIN_PADDING_BYTES } from '../input/zero-padding.ts'
+import { countLeadingZeros, countTrailingZeros, MIN_PADDING_BYTES } from '../input/file/zero-padding.ts'
 
 type Chunks = AsyncIterable<Uint8Array>
 

@@ -7,8 +7,8 @@ import {
   detectPaddedLog,
   SAMPLE_BYTES,
   type TextEncoding,
-} from '../input/text-in-bytes.ts'
-import { countLeadingZeros, MIN_PADDING_BYTES } from '../input/zero-padding.ts'
+} from '../input/file/text-in-bytes.ts'
+import { countLeadingZeros, MIN_PADDING_BYTES } from '../input/file/zero-padding.ts'
 import { formatSkipped } from '../net/skipped.ts'
 import { codecNamed, type StreamCodec } from '../records/compression/codecs.ts'
 import { Output, StreamError } from '../records/compression/output.ts'

@@ -6,8 +6,8 @@ import type { Diagnosis, Foreign } from '../diagnosis.ts'
 import { foreignProtocol } from '../recognise/foreign.ts'
 import { type Identified, identify, IdentifyState } from '../identify/identify.ts'
 import { type ChunkPart, splitChunks } from '../split/split-chunks.ts'
-import { byStart, extentOf, inTextOrder } from '../../input/claims.ts'
-import { isLongLog, readLongLog } from '../../input/long-log.ts'
+import { byStart, extentOf, inTextOrder } from '../../input/model/claims.ts'
+import { isLongLog, readLongLog } from '../../input/long/long-log.ts'
 import { parseSource } from '../../input/parse-input.ts'
 import {
   type InputChunk,
@@ -17,11 +17,11 @@ import {
   itemAt,
   type ParsedInput,
   type SkipReason,
-} from '../../input/parsed-input.ts'
-import { ROOT_PATH } from '../../input/tools/printed-record.ts'
-import { SourceText } from '../../input/source-text.ts'
-import { Strays } from '../../input/strays.ts'
-import { textInBytes } from '../../input/text-in-bytes.ts'
+} from '../../input/model/parsed-input.ts'
+import { ROOT_PATH } from '../../input/model/printed-record.ts'
+import { SourceText } from '../../input/model/source-text.ts'
+import { Strays } from '../../input/long/strays.ts'
+import { textInBytes } from '../../input/file/text-in-bytes.ts'
 import { withMarks } from '../../frame/choose-format.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import { bareSpec, type FrameSpec, UNRECOGNISED_FORMAT } from '../../frame/frame-spec.ts'

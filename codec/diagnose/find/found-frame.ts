@@ -10,8 +10,8 @@ import type {
   InputHole,
   InputProblem,
   ParsedInput,
-} from '../../input/parsed-input.ts'
-import type { PrintedPart } from '../../input/tools/printed-record.ts'
+} from '../../input/model/parsed-input.ts'
+import type { PrintedPart } from '../../input/model/printed-record.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import type { Layout } from '../../layout/layout.ts'
 import type { Severity } from '../../layout/problem.ts'

@@ -1,7 +1,7 @@
 /** What a found frame gets from the text around it and from earlier frames, whatever its form. */
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { opened } from '../../frame/nested-formats.ts'
-import type { InputContext, InputForm } from '../../input/parsed-input.ts'
+import type { InputContext, InputForm } from '../../input/model/parsed-input.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { worstOf } from '../../layout/problem.ts'
 import { secrecyOfLayout, strongestOf } from '../../layout/secrets.ts'

@@ -1,6 +1,6 @@
 /** Follows the connections that a log names, through all its sections. Times are in microseconds. */
 import type { LoggedNode, NodeEvent } from '../../input/logs/line-context.ts'
-import type { ConnectionEnd, InputConnection } from '../../input/parsed-input.ts'
+import type { ConnectionEnd, InputConnection } from '../../input/model/parsed-input.ts'
 
 /** The Java client numbers its connection to a coordinator down from here, or puts `+` before the broker's id. */
 const MAX_NODE_ID = 0x7fffffff

@@ -1,6 +1,6 @@
 /** Tells a pasted request or response, even a broken one, from a value or from the bytes of a few fields. */
 import { hasHeader, hasSize, isFrame, UNRECOGNISED_FORMAT } from '../../frame/frame-spec.ts'
-import { MIN_FRAME_BYTES, MIN_UNSIZED_BYTES, PROOF, proofOf } from '../../input/proof.ts'
+import { MIN_FRAME_BYTES, MIN_UNSIZED_BYTES, PROOF, proofOf } from '../../input/proof/proof.ts'
 import { mayBeKeyAndVersion } from '../possible-specs.ts'
 import type { FoundFrame } from './found-frame.ts'
 

@@ -2,8 +2,8 @@
  * Turns the keys and values in a tool's output into frames. Their position says what they are, so nothing is guessed.
  */
 import { uint16At } from '../../bytes/numbers.ts'
-import type { InputChunk } from '../../input/parsed-input.ts'
-import { listSecretMarks, type PrintedPart } from '../../input/tools/printed-record.ts'
+import type { InputChunk } from '../../input/model/parsed-input.ts'
+import { listSecretMarks, type PrintedPart } from '../../input/model/printed-record.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { formatNamed, isMarkerKey, markerKeyIn, opened } from '../../frame/nested-formats.ts'

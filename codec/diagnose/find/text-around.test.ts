@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { hexDecode, hexEncode } from '../../bytes/hex.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import { describeReading } from '../../input/format-input.ts'
-import { isInputProblem } from '../../input/parsed-input.ts'
+import { isInputProblem } from '../../input/model/parsed-input.ts'
 import { WRITERS } from '../../testdata/paste/writers.ts'
 import { findFrames } from './find-frames.ts'
 

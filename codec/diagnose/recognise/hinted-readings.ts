@@ -4,8 +4,8 @@
  */
 import { decodePlain } from '../../frame/decode.ts'
 import { type Format, type FrameSpec, hasHeader, hasSize, headerStart, sameSpec } from '../../frame/frame-spec.ts'
-import type { ApiHint, InputChunk } from '../../input/parsed-input.ts'
-import { MIN_UNSIZED_BYTES } from '../../input/proof.ts'
+import type { ApiHint, InputChunk } from '../../input/model/parsed-input.ts'
+import { MIN_UNSIZED_BYTES } from '../../input/proof/proof.ts'
 import { startsValidRecords } from '../../records/valid-records.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { BATCH_HYPOTHESES } from '../cause/try-attempts.ts'

@@ -5,7 +5,7 @@
  */
 import { int32At } from '../../bytes/numbers.ts'
 import { API } from '../../catalog/api-keys.ts'
-import { MAX_SMALL_NUMBER, MIN_UNSIZED_BYTES } from '../../input/proof.ts'
+import { MAX_SMALL_NUMBER, MIN_UNSIZED_BYTES } from '../../input/proof/proof.ts'
 import { startsShiftedBatch } from '../hypotheses/batch-fields.ts'
 import { startsValidRecords } from '../../records/valid-records.ts'
 import { findValidBatch } from '../../records/unaligned.ts'

@@ -1,5 +1,5 @@
 /** Splits bytes into frames by the sizes before them, where each size leads to the next. */
-import { areFrames, beginWithRequest, MAX_SIZE_ERROR } from '../../input/whole-frames.ts'
+import { areFrames, beginWithRequest, MAX_SIZE_ERROR } from '../../input/proof/whole-frames.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { isBroken, MAX_FRAME_BYTES } from '../../layout/problem.ts'
 import { decodePlain } from '../../frame/decode.ts'

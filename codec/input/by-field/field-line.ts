@@ -7,9 +7,9 @@
  */
 import { concat, sameBytes } from '../../bytes/byte-arrays.ts'
 import type { Range } from '../../bytes/range.ts'
-import { ByteSink } from '../form-reader.ts'
+import { ByteSink } from '../model/form-reader.ts'
 import { Tokens } from '../literals/tokens.ts'
-import type { SourceText } from '../source-text.ts'
+import type { SourceText } from '../model/source-text.ts'
 import { readInner } from '../strings/read-quoted.ts'
 
 export interface FieldLine {

@@ -3,7 +3,7 @@
  * is only a guess at which, because that can be the mistake. This lists the choices with which the frame's size fits.
  */
 import { int32At } from '../../bytes/numbers.ts'
-import { isProven, MIN_FRAME_BYTES } from '../proof.ts'
+import { isProven, MIN_FRAME_BYTES } from '../proof/proof.ts'
 import { bytesOf, type FieldLine } from './field-line.ts'
 
 type Lines = readonly FieldLine[]

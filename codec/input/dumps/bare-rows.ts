@@ -3,10 +3,10 @@
  * bytes.
  */
 import { sameBytes } from '../../bytes/byte-arrays.ts'
-import type { InputForm } from '../parsed-input.ts'
-import { ByteSink, type FormReader, type ReaderResult, Skips } from '../form-reader.ts'
-import { type SourceText, skipSpace } from '../source-text.ts'
-import { beginWithRequest, endOfFrames } from '../whole-frames.ts'
+import type { InputForm } from '../model/parsed-input.ts'
+import { ByteSink, type FormReader, type ReaderResult, Skips } from '../model/form-reader.ts'
+import { type SourceText, skipSpace } from '../model/source-text.ts'
+import { beginWithRequest, endOfFrames } from '../proof/whole-frames.ts'
 import { charactersFit } from './infer-style.ts'
 import { DumpRow } from './row.ts'
 import { bytesIn, readRow, type DumpStyle } from './style.ts'

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { hexEncode } from '../../bytes/hex.ts'
 import { isInputProblem, parseInput } from '../parse-input.ts'
-import type { InputForm } from '../parsed-input.ts'
+import type { InputForm } from '../model/parsed-input.ts'
 
 /** The output of `od --endian=<order> -t x<unit>`, with the last word padded with zeros. */
 function od(bytes: Uint8Array, unit: number, order: 'big' | 'little'): string {

@@ -1,5 +1,5 @@
 /** The ASCII column of a dump. It shows where the cells end and which byte order they have. */
-import { skipSpace, trimEnd } from '../source-text.ts'
+import { skipSpace, trimEnd } from '../model/source-text.ts'
 
 /** The marks before and after the characters in some dumps. */
 const DELIMITERS: Partial<Record<string, string>> = { '|': '|', '>': '<', '│': '│', '*': '*' }

@@ -5,8 +5,8 @@
  *     0000 00                    000004 00 00 00 2f     the addresses rise by the bytes of a row
  */
 import type { Range } from '../../bytes/range.ts'
-import { areUniform, findHexGroups, widthOf } from '../plain/hex-groups.ts'
-import type { SourceText } from '../source-text.ts'
+import { areUniform, findHexGroups, widthOf } from '../model/hex-groups.ts'
+import type { SourceText } from '../model/source-text.ts'
 
 /** An address and its cells. */
 type Row = readonly Range[]

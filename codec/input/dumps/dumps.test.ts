@@ -6,7 +6,7 @@ import { hexEncode } from '../../bytes/hex.ts'
 import { CELLS, type Grouping, hexyl, od, xxd } from '../../testdata/paste/dump-writers.ts'
 import { runs } from '../../testdata/runs.ts'
 import { isInputProblem, parseInput } from '../parse-input.ts'
-import type { InputForm } from '../parsed-input.ts'
+import type { InputForm } from '../model/parsed-input.ts'
 
 const read = (text: string): string => {
   const result = parseInput(text)

@@ -2,10 +2,10 @@
  * Reads bytes with their fields, as `fieldLines` and `markdownTable` write them. Their rows have any number of bytes, so
  * only the row itself shows where its bytes end.
  */
-import { directionFromText } from '../packets/sides.ts'
-import type { InputChunk } from '../parsed-input.ts'
-import { ByteSink, type FormReader, Skips } from '../form-reader.ts'
-import type { SourceText } from '../source-text.ts'
+import { directionFromText } from '../proof/sides.ts'
+import type { InputChunk } from '../model/parsed-input.ts'
+import { ByteSink, type FormReader, Skips } from '../model/form-reader.ts'
+import type { SourceText } from '../model/source-text.ts'
 
 /** A table that was copied from a page has tabs in place of its marks. */
 const GAP = '[ \\t|`]+'

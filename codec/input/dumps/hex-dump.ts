@@ -1,11 +1,11 @@
 /** Reads dumps with addresses as xxd, hexdump, od, tcpdump, Wireshark and hex editors print them, and names the form. */
 import type { Range } from '../../bytes/range.ts'
-import type { InputForm, InputProblem } from '../parsed-input.ts'
-import { guessLink } from '../packets/dumped-packet.ts'
-import { directionOf } from '../packets/sides.ts'
-import { type FormReader, problemAt, Skips } from '../form-reader.ts'
-import type { SourceText } from '../source-text.ts'
-import { areFrames, beginWithFrame } from '../whole-frames.ts'
+import type { InputForm, InputProblem } from '../model/parsed-input.ts'
+import { guessLink } from '../proof/dumped-packet.ts'
+import { directionOf } from '../proof/sides.ts'
+import { type FormReader, problemAt, Skips } from '../model/form-reader.ts'
+import type { SourceText } from '../model/source-text.ts'
+import { areFrames, beginWithFrame } from '../proof/whole-frames.ts'
 import type { StyleHint } from './infer-style.ts'
 import { type Block, readBlocks } from './read-blocks.ts'
 

@@ -2,9 +2,9 @@
  * Detects rows of `od -a` and `od -f`. The bytes cannot be recovered from them, so they are excluded from the search.
  */
 import type { Range } from '../../bytes/range.ts'
-import { problemAt } from '../form-reader.ts'
-import type { SourceText } from '../source-text.ts'
-import type { Unread } from '../changed-text.ts'
+import { problemAt } from '../model/form-reader.ts'
+import type { SourceText } from '../model/source-text.ts'
+import type { Unread } from '../model/changed-text.ts'
 
 interface Format {
   readonly command: string

@@ -1,5 +1,5 @@
 /** Finds out how a dump is written from its first row and the next address: the difference is the number of bytes in a row. */
-import type { SourceText } from '../source-text.ts'
+import type { SourceText } from '../model/source-text.ts'
 import { countMatchingCharacters, showsBytes } from './characters.ts'
 import { type DumpRow, rowAfter } from './row.ts'
 import { bytesIn, characterByte, readRow, type DumpStyle } from './style.ts'

@@ -1,5 +1,5 @@
 /** Lines in a dump that replace rows: a star for repeated rows, dots or words for rows that were removed. */
-import { isSpace, type SourceText } from '../source-text.ts'
+import { isSpace, type SourceText } from '../model/source-text.ts'
 import { isGap, skipGap } from './row.ts'
 
 /** A line with only a star, also after the words that are before the address of each row. */

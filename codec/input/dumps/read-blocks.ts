@@ -1,7 +1,7 @@
 /** Reads all dumps of a text: rows with consecutive addresses are a block; lines between blocks are noted as skipped. */
 import type { Range } from '../../bytes/range.ts'
-import { ByteSink, type Skips } from '../form-reader.ts'
-import { skipSpace, type SourceText, trimEnd } from '../source-text.ts'
+import { ByteSink, type Skips } from '../model/form-reader.ts'
+import { skipSpace, type SourceText, trimEnd } from '../model/source-text.ts'
 import { endOfCharacters } from './characters.ts'
 import { omittedLength, endsWithStar, isOmissionLine } from './left-out.ts'
 import { addressOf, cellsShown, inferStyle, type StyleHint } from './infer-style.ts'

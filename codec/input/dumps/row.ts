@@ -1,5 +1,5 @@
 /** One line of a dump: an address, cells of digits, and perhaps the same bytes as characters; also after log prefixes. */
-import { endOfHex, hexValue, isDecimal, isSpace, type SourceText } from '../source-text.ts'
+import { endOfHex, hexValue, isDecimal, isSpace, type SourceText } from '../model/source-text.ts'
 
 /** A line with an address. Offsets are in the whole text. */
 export class DumpRow {

@@ -1,6 +1,6 @@
 /** How the cells of a dump hold its bytes (base of the digits, bytes in a cell, their order), and how to read them. */
 import type { Range } from '../../bytes/range.ts'
-import { hexValue, skipSpace } from '../source-text.ts'
+import { hexValue, skipSpace } from '../model/source-text.ts'
 import type { DumpRow } from './row.ts'
 
 /** What all rows of one dump have in common. */

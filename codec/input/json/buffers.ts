@@ -1,9 +1,9 @@
 /** Reads a Buffer as Node prints it: `<Buffer 00 01>`, `{"type":"Buffer","data":[0,1]}` inside any JSON, and an array's JSON. */
-import type { Literal } from '../join-literals.ts'
+import type { Literal } from '../proof/join-literals.ts'
 import { chunksOfBuffers } from '../logs/kafkajs-log.ts'
-import type { InputForm, InputProblem } from '../parsed-input.ts'
-import { ByteSink, type FormReader, problemAt, Skips } from '../form-reader.ts'
-import { hexValue, isDecimal, isSpace, skipSpace, type SourceText } from '../source-text.ts'
+import type { InputForm, InputProblem } from '../model/parsed-input.ts'
+import { ByteSink, type FormReader, problemAt, Skips } from '../model/form-reader.ts'
+import { hexValue, isDecimal, isSpace, skipSpace, type SourceText } from '../model/source-text.ts'
 import { Tokens } from '../literals/tokens.ts'
 
 /** Without the word "Buffer", a few digits in angle brackets could be a dump's ASCII column. */

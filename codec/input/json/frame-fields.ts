@@ -8,7 +8,7 @@ import { partOf } from '../../frame/value-of.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { isBroken } from '../../layout/problem.ts'
 import { fromKafkaJson, toKafkaJson } from '../../message/kafka-json.ts'
-import type { InputChunk } from '../parsed-input.ts'
+import type { InputChunk } from '../model/parsed-input.ts'
 import { isCount, type Line } from './line-numbers.ts'
 
 interface RecordedFrame {

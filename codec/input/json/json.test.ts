@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { hexEncode } from '../../bytes/hex.ts'
 import { isInputProblem, parseInput } from '../parse-input.ts'
-import type { InputForm, ParsedInput } from '../parsed-input.ts'
+import type { InputForm, ParsedInput } from '../model/parsed-input.ts'
 
 const parsed = (text: string): ParsedInput => {
   const result = parseInput(text)

@@ -1,5 +1,5 @@
 /** Checks the numbers in a line of JSON Lines. A spreadsheet or a log shipper can have turned them into strings. */
-import type { OddNumber } from '../parsed-input.ts'
+import type { OddNumber } from '../model/parsed-input.ts'
 
 export type Line = Readonly<Record<string, unknown>>
 

@@ -2,9 +2,9 @@
 import { getApi } from '../../catalog/apis.ts'
 import { parseExactJson } from '../../message/exact-json.ts'
 import { millisToMicros, readLineTime } from '../logs/line-context.ts'
-import type { RequestLogEntry } from '../parsed-input.ts'
-import { type FormReader, problemAt, Skips } from '../form-reader.ts'
-import type { SourceText } from '../source-text.ts'
+import type { RequestLogEntry } from '../model/parsed-input.ts'
+import { type FormReader, problemAt, Skips } from '../model/form-reader.ts'
+import type { SourceText } from '../model/source-text.ts'
 
 const KEY = '"requestHeader"'
 

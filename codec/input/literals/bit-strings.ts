@@ -4,10 +4,10 @@
  */
 import type { Range } from '../../bytes/range.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
-import { chunksOf, type Literal } from '../join-literals.ts'
-import type { InputProblem } from '../parsed-input.ts'
-import { ByteSink, type FormReader, problemAt, Skips } from '../form-reader.ts'
-import { isSpace, skipSpace, type SourceText } from '../source-text.ts'
+import { chunksOf, type Literal } from '../proof/join-literals.ts'
+import type { InputProblem } from '../model/parsed-input.ts'
+import { ByteSink, type FormReader, problemAt, Skips } from '../model/form-reader.ts'
+import { isSpace, skipSpace, type SourceText } from '../model/source-text.ts'
 import { readQuoted } from '../strings/read-quoted.ts'
 
 const NUMBER = /-?(?:16#[0-9a-fA-F]+|0x[0-9a-fA-F]+|0b[01]+|0o[0-7]+|\d[\d_]*|\?\\?.)/y

@@ -1,7 +1,7 @@
 /** Removes comments and notes from program text before anything else looks at it, so that their content cannot matter. */
-import { applyTextChanges, type ChangedText, type TextChange } from '../changed-text.ts'
-import { CHARACTER_CELLS, findQuotationEnd } from '../quotation-marks.ts'
-import { skipSpace, type SourceText, trimEnd } from '../source-text.ts'
+import { applyTextChanges, type ChangedText, type TextChange } from '../model/changed-text.ts'
+import { CHARACTER_CELLS, findQuotationEnd } from '../cleanup/quotation-marks.ts'
+import { skipSpace, type SourceText, trimEnd } from '../model/source-text.ts'
 import { endOfBlockComment, Tokens } from './tokens.ts'
 
 /** A quote that opens a string, or the mark of a comment. `#x0f` and `%0f` are bytes. */

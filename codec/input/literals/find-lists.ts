@@ -1,6 +1,6 @@
 /** Finds the lists of numbers in a text and what is written before them, without reading their values yet. */
 import type { Range } from '../../bytes/range.ts'
-import { isDecimal } from '../source-text.ts'
+import { isDecimal } from '../model/source-text.ts'
 import { Tokens } from './tokens.ts'
 
 /** Values one after another, with only commas, white space, comments and casts between them. */

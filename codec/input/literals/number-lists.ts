@@ -1,12 +1,19 @@
 /** Reads bytes written as lists of numbers: literals of programming languages, and what programs print. */
-import type { InputChunk, InputDirection, InputForm, InputProblem } from '../parsed-input.ts'
-import { chunkOf, guessFields, joinLiterals, type Literal, type LiteralGroup, splitWhere } from '../join-literals.ts'
-import { hasString, isProven, PROOF, proofOf } from '../proof.ts'
-import { isCounted, isLabelledAsBytes, isReadable } from '../prose/not-bytes.ts'
-import { directionOf } from '../packets/sides.ts'
-import { ByteSink, type FormReader, problemAt, type ReaderResult, Skips } from '../form-reader.ts'
-import type { SourceText } from '../source-text.ts'
-import { areFrames } from '../whole-frames.ts'
+import type { InputChunk, InputDirection, InputForm, InputProblem } from '../model/parsed-input.ts'
+import {
+  chunkOf,
+  guessFields,
+  joinLiterals,
+  type Literal,
+  type LiteralGroup,
+  splitWhere,
+} from '../proof/join-literals.ts'
+import { hasString, isProven, PROOF, proofOf } from '../proof/proof.ts'
+import { isCounted, isLabelledAsBytes, isReadable } from '../proof/not-bytes.ts'
+import { directionOf } from '../proof/sides.ts'
+import { ByteSink, type FormReader, problemAt, type ReaderResult, Skips } from '../model/form-reader.ts'
+import type { SourceText } from '../model/source-text.ts'
+import { areFrames } from '../proof/whole-frames.ts'
 import { findLists, type NumberList, type Traits } from './find-lists.ts'
 import { Tokens } from './tokens.ts'
 

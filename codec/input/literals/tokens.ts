@@ -1,5 +1,5 @@
 /** Splits program text into the tokens of number lists, one at a time and without copying. */
-import { endOfHex, hexValue, isDecimal, isSpace, isWordPart } from '../source-text.ts'
+import { endOfHex, hexValue, isDecimal, isSpace, isWordPart } from '../model/source-text.ts'
 
 export type TokenKind = 'value' | 'comment' | 'open' | 'close' | 'cast' | 'ellipsis' | 'word' | 'other' | 'end'
 

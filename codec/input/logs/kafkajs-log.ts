@@ -3,9 +3,9 @@ import { concat } from '../../bytes/byte-arrays.ts'
 import { Writer } from '../../bytes/writer.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { inRange } from '../../schema/versions.ts'
-import { inTextOrder } from '../claims.ts'
-import { chunksOf, type Literal } from '../join-literals.ts'
-import type { InputChunk } from '../parsed-input.ts'
+import { inTextOrder } from '../model/claims.ts'
+import { chunksOf, type Literal } from '../proof/join-literals.ts'
+import type { InputChunk } from '../model/parsed-input.ts'
 
 const BEFORE_PAYLOAD =
   /Response\s\w+\(key:\s(\d{1,3}),\sversion:\s(\d{1,3})\).*correlationId\\?"?:\s?(\d{1,10}),\s*\\?"?payload\\?"?:\s?\{?\s*$/

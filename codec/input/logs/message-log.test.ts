@@ -10,7 +10,7 @@ import { anyFrameSubject, anyValue } from '../../testdata/arbitrary.ts'
 import { caseFiles } from '../../testdata/case-files.ts'
 import { printMessage } from '../../testdata/print-message.ts'
 import { runs } from '../../testdata/runs.ts'
-import type { InputChunk, ParsedInput } from '../parsed-input.ts'
+import type { InputChunk, ParsedInput } from '../model/parsed-input.ts'
 
 function parsed(text: string): ParsedInput {
   const result = parseInput(text)

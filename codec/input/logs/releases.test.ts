@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { hexEncode } from '../../bytes/hex.ts'
 import { parseInput } from '../parse-input.ts'
-import type { ParsedInput } from '../parsed-input.ts'
+import type { ParsedInput } from '../model/parsed-input.ts'
 
 const LINES = gunzipSync(readFileSync(new URL('../../testdata/logs/java-releases.jsonl.gz', import.meta.url)))
   .toString()

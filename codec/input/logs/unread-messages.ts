@@ -1,8 +1,8 @@
 /** Finds logged messages that could not be parsed, so that their names and values are not mistaken for bytes. */
 import type { Range } from '../../bytes/range.ts'
-import { problemAt } from '../form-reader.ts'
-import type { SourceText } from '../source-text.ts'
-import type { Unread } from '../changed-text.ts'
+import { problemAt } from '../model/form-reader.ts'
+import type { SourceText } from '../model/source-text.ts'
+import type { Unread } from '../model/changed-text.ts'
 import { findLoggedApi } from './former-names.ts'
 
 const PRINTED =

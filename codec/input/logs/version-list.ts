@@ -3,9 +3,9 @@ import type { Range } from '../../bytes/range.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { encodeFrame } from '../../frame/encode-frame.ts'
 import { UNPRINTED_CORRELATION_ID } from '../../frame/header.ts'
-import { type FormReader, Skips } from '../form-reader.ts'
-import type { InputChunk } from '../parsed-input.ts'
-import type { SourceText } from '../source-text.ts'
+import { type FormReader, Skips } from '../model/form-reader.ts'
+import type { InputChunk } from '../model/parsed-input.ts'
+import type { SourceText } from '../model/source-text.ts'
 
 /** Tools print names of their own, such as `GroupCoordinator` and `(null)`, so only the number counts. */
 const ENTRY = new RegExp(

@@ -3,8 +3,8 @@ import { int32At } from '../../bytes/numbers.ts'
 import { type ByteStream, type Origin, otherPeer, type Peer, type PeerClose } from '../../net/byte-stream.ts'
 import { clientByPorts } from '../../net/segment.ts'
 import type { TcpConnection } from '../../net/tcp.ts'
-import type { InputChunk } from '../parsed-input.ts'
-import { ByteSink } from '../form-reader.ts'
+import type { InputChunk } from '../model/parsed-input.ts'
+import { ByteSink } from '../model/form-reader.ts'
 
 /** One turn of the conversation: what one side sent before the other sent anything. */
 interface Turn {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { hexEncode } from '../../bytes/hex.ts'
 import { isInputProblem, parseInput } from '../parse-input.ts'
-import type { InputChunk } from '../parsed-input.ts'
+import type { InputChunk } from '../model/parsed-input.ts'
 
 interface Packet {
   readonly from: number

@@ -3,13 +3,13 @@ import type { ByteStream } from '../../net/byte-stream.ts'
 import { LINK, PacketParser } from '../../net/packet.ts'
 import { PreludeStage } from '../../net/prelude.ts'
 import { payloadLength, TcpReassembler } from '../../net/tcp.ts'
-import { extentOf, inTextOrder } from '../claims.ts'
+import { extentOf, inTextOrder } from '../model/claims.ts'
 import { DUMP_FORMS } from '../dumps/hex-dump.ts'
-import { type Reading, Skips } from '../form-reader.ts'
-import type { InputChunk, InputPacket } from '../parsed-input.ts'
-import type { SourceText } from '../source-text.ts'
+import { type Reading, Skips } from '../model/form-reader.ts'
+import type { InputChunk, InputPacket } from '../model/parsed-input.ts'
+import type { SourceText } from '../model/source-text.ts'
 import { ChunkStream, inOrder, type PacketText } from './chunk-stream.ts'
-import { Clock, findPacketEnds, guessLink, parseTime } from './dumped-packet.ts'
+import { Clock, findPacketEnds, guessLink, parseTime } from '../proof/dumped-packet.ts'
 
 /** Wireshark's views of a packet that show the application's bytes better than the packet itself, and all other views. */
 const SECTION = /^(.{1,60}?)\s\(\d+\sbytes?\):?$/

@@ -1,13 +1,13 @@
 /** Reads base64 and base64url: a whole text of it, with or without line breaks, or long words of it among others. */
 import { int32At } from '../../bytes/numbers.ts'
 import { LONE_RECORD } from '../../nested/lone-record.ts'
-import type { InputChunk, InputForm } from '../parsed-input.ts'
-import { ByteSink, type FormReader, problemAt, type ReaderResult, type Reading, Skips } from '../form-reader.ts'
-import { hexValue, isDecimal, isSpace, skipSpace, type SourceText, trimEnd } from '../source-text.ts'
-import { HEX_FRAME, isProven } from '../proof.ts'
-import { isLabelledAsBytes, isLabelledAsId } from '../prose/not-bytes.ts'
-import { areFrames } from '../whole-frames.ts'
-import { base64Value, decodeBase64 } from './base64-decoder.ts'
+import type { InputChunk, InputForm } from '../model/parsed-input.ts'
+import { ByteSink, type FormReader, problemAt, type ReaderResult, type Reading, Skips } from '../model/form-reader.ts'
+import { hexValue, isDecimal, isSpace, skipSpace, type SourceText, trimEnd } from '../model/source-text.ts'
+import { HEX_FRAME, isProven } from '../proof/proof.ts'
+import { isLabelledAsBytes, isLabelledAsId } from '../proof/not-bytes.ts'
+import { areFrames } from '../proof/whole-frames.ts'
+import { base64Value, decodeBase64 } from '../model/base64-decoder.ts'
 import { findTypoInBase64 } from './typos.ts'
 
 const PADDING = 0x3d

@@ -1,5 +1,5 @@
 /** Finds runs of hexadecimal bytes in lines of other text, and excludes words, dates, ids and addresses. */
-import { endOfHex, hexValue, isSpace, isWordPart, type SourceText } from '../source-text.ts'
+import { endOfHex, hexValue, isSpace, isWordPart, type SourceText } from '../model/source-text.ts'
 
 /** A sequence of hexadecimal digits on one line, in one or more pieces: `0000 000f 0012` has three. */
 export interface HexRun {

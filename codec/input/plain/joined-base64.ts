@@ -2,10 +2,10 @@
  * Reads base64 in the strings of Java's `String.join("", "…", "…")`. Copy writes that for long bytes, because a string
  * literal has at most 65,535. A piece alone can look like anything: zeros in base64 are hex too.
  */
-import { ByteSink, type FormReader, Skips } from '../form-reader.ts'
-import type { InputChunk } from '../parsed-input.ts'
-import type { SourceText } from '../source-text.ts'
-import { decodeBase64 } from './base64-decoder.ts'
+import { ByteSink, type FormReader, Skips } from '../model/form-reader.ts'
+import type { InputChunk } from '../model/parsed-input.ts'
+import type { SourceText } from '../model/source-text.ts'
+import { decodeBase64 } from '../model/base64-decoder.ts'
 
 const CALL = /\.decode\(\s*String\.join\(\s*""/g
 const ARGUMENT = /\s*,\s*"([A-Za-z\d+/]*={0,2})"/y

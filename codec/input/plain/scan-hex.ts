@@ -1,5 +1,5 @@
 /** Scans a text of hexadecimal digits, separators and comments, and stops at the first character that is something else. */
-import { endOfHex, hexValue, isSpace } from '../source-text.ts'
+import { endOfHex, hexValue, isSpace } from '../model/source-text.ts'
 
 /** Is called for each part of the text. */
 export interface HexVisitor {

@@ -1,6 +1,6 @@
 /** Distinguishes a text that has a form except for one wrong character from a text of another form. */
-import { hexValue, isDecimal, isSpace } from '../source-text.ts'
-import { base64Value } from './base64-decoder.ts'
+import { hexValue, isDecimal, isSpace } from '../model/source-text.ts'
+import { base64Value } from '../model/base64-decoder.ts'
 
 const MAX_TYPOS = 2
 const MIN_DIGITS = 16

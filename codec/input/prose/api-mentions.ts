@@ -2,7 +2,7 @@
 import type { Range } from '../../bytes/range.ts'
 import { type ApiInfo, getApi, listApis } from '../../catalog/apis.ts'
 import type { Side } from '../../frame/header.ts'
-import { isWordPart } from '../source-text.ts'
+import { isWordPart } from '../model/source-text.ts'
 
 /** An API that a text names, with the side and version that follow the name. */
 export interface ApiMention extends Range {

@@ -1,11 +1,11 @@
 /** The result for a text without bytes, and when the log of a Kafka client is such a text. */
-import { problemAt } from '../form-reader.ts'
-import { type InputChunk, type InputProblem, isInputProblem, type ParsedInput } from '../parsed-input.ts'
-import { MIN_FRAME_BYTES, PROOF, proofOf, ZERO_BYTES } from '../proof.ts'
-import type { SourceText } from '../source-text.ts'
+import { problemAt } from '../model/form-reader.ts'
+import { type InputChunk, type InputProblem, isInputProblem, type ParsedInput } from '../model/parsed-input.ts'
+import { MIN_FRAME_BYTES, PROOF, proofOf, ZERO_BYTES } from '../proof/proof.ts'
+import type { SourceText } from '../model/source-text.ts'
 import { findApiMentions } from './api-mentions.ts'
 import { isAboutKafka, recogniseClient } from './clients.ts'
-import { isReadable } from './not-bytes.ts'
+import { isReadable } from '../proof/not-bytes.ts'
 
 /** The level of a warning or an error in a JSON log. */
 export const LOGGED_PROBLEM = /"(?:log\.)?(?:level(?:name)?|severity|lvl)"\s?:\s?"(?:warn|err|fatal)/i

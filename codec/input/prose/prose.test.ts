@@ -1,7 +1,7 @@
 /** Texts without bytes that can be understood: the output of kafka-dump-log, and messages about a wrong size. */
 import { describe, expect, it } from 'vitest'
 import { isInputProblem, parseInput } from '../parse-input.ts'
-import type { InputForm } from '../parsed-input.ts'
+import type { InputForm } from '../model/parsed-input.ts'
 import type { InputFact } from './understood.ts'
 
 const factsIn = (text: string, form?: InputForm): readonly InputFact[] | string => {

@@ -2,8 +2,8 @@
  * The readers behind `ParsedInput.understood`, for texts without bytes. `explain/` has the full answer to an error message,
  * and finds false sizes and rejected versions in the same way.
  */
-import { type FormReader, problemAt } from '../form-reader.ts'
-import type { SourceText } from '../source-text.ts'
+import { type FormReader, problemAt } from '../model/form-reader.ts'
+import type { SourceText } from '../model/source-text.ts'
 import { findRejectedVersions } from './api-mentions.ts'
 import { findFalseSizes, type SizeMeaning } from './false-sizes.ts'
 

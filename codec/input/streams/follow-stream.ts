@@ -1,8 +1,8 @@
 /** Reads what Wireshark's "Follow TCP Stream" prints as hex dump or raw: the second direction is indented. */
-import type { InputChunk, InputDirection, InputForm } from '../parsed-input.ts'
+import type { InputChunk, InputDirection, InputForm } from '../model/parsed-input.ts'
 import { clientByPorts } from '../../net/segment.ts'
-import { ByteSink, type FormReader, problemAt, Skips } from '../form-reader.ts'
-import { endOfHex, skipSpace, type SourceText } from '../source-text.ts'
+import { ByteSink, type FormReader, problemAt, Skips } from '../model/form-reader.ts'
+import { endOfHex, skipSpace, type SourceText } from '../model/source-text.ts'
 import { cellsShown } from '../dumps/infer-style.ts'
 import { type DumpRow, rowAfter } from '../dumps/row.ts'
 import { bytesIn, readRow, type DumpStyle } from '../dumps/style.ts'

@@ -1,7 +1,7 @@
 /** Reads the YAML that Wireshark writes for a followed stream: packets with a peer and base64 data. */
-import { type FormReader, problemAt, Skips } from '../form-reader.ts'
-import { skipSpace, type SourceText } from '../source-text.ts'
-import { decodeBase64 } from '../plain/base64-decoder.ts'
+import { type FormReader, problemAt, Skips } from '../model/form-reader.ts'
+import { skipSpace, type SourceText } from '../model/source-text.ts'
+import { decodeBase64 } from '../model/base64-decoder.ts'
 import { ConversationTurns } from './follow-stream.ts'
 
 const BINARY = /!!binary\s*(.*)$/

@@ -1,8 +1,8 @@
 /** Parses the lines of strace into system calls with the bytes that they read or wrote. */
 import type { Range } from '../../bytes/range.ts'
-import { parseTime } from '../packets/dumped-packet.ts'
-import { ByteSink } from '../form-reader.ts'
-import type { SourceText } from '../source-text.ts'
+import { parseTime } from '../proof/dumped-packet.ts'
+import { ByteSink } from '../model/form-reader.ts'
+import type { SourceText } from '../model/source-text.ts'
 import { quotedExtent, readInner } from '../strings/read-quoted.ts'
 
 const NAMES = '(?:read|write)v?|recv(?:from|msg)?|send(?:to|msg)?|close|connect'

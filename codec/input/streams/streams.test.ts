@@ -5,7 +5,7 @@ import { base64Encode } from '../../bytes/base64.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import { runs } from '../../testdata/runs.ts'
 import { isInputProblem, parseInput } from '../parse-input.ts'
-import type { InputForm, InputProblem, ParsedInput } from '../parsed-input.ts'
+import type { InputForm, InputProblem, ParsedInput } from '../model/parsed-input.ts'
 
 const parsed = (text: string, form?: InputForm): ParsedInput => {
   const result = parseInput(text, form === undefined ? {} : { form })

@@ -1,7 +1,7 @@
 /** The escapes of strings in all languages together; where they contradict each other, a mode decides. */
 import { utf8Encode } from '../../bytes/utf8.ts'
-import type { ByteSink } from '../form-reader.ts'
-import { hexValue } from '../source-text.ts'
+import type { ByteSink } from '../model/form-reader.ts'
+import { hexValue } from '../model/source-text.ts'
 
 /**
  * What characters mean. `utf8`: themselves, encoded. `latin1`: code points up to 255 are bytes, as in JSON made from

@@ -1,8 +1,8 @@
 /** Reads hex digits in several string literals, as source code has them for the fields of a frame: `"0000001c" + "000a"`. */
-import { ByteSink, type FormReader } from '../form-reader.ts'
-import { chunkOf, guessFields, joinLiterals, splitWhere } from '../join-literals.ts'
-import { isProven, MIN_FRAME_BYTES } from '../proof.ts'
-import type { SourceText } from '../source-text.ts'
+import { ByteSink, type FormReader } from '../model/form-reader.ts'
+import { chunkOf, guessFields, joinLiterals, splitWhere } from '../proof/join-literals.ts'
+import { isProven, MIN_FRAME_BYTES } from '../proof/proof.ts'
+import type { SourceText } from '../model/source-text.ts'
 import { isConcatenation, literalsOf, type QuotedLiteral, skipCodeAround, type StringChain } from './string-literals.ts'
 
 const HEX_STRING = /^[\s:-]*(?:(?:0x)?(?:[\da-f]{2})+(?![\da-f])[\s:-]*)+$/i

@@ -1,7 +1,7 @@
 /** Reads one string literal from its opening quote. */
-import type { InputForm, InputProblem } from '../parsed-input.ts'
-import { type ByteSink, problemAt } from '../form-reader.ts'
-import type { SourceText } from '../source-text.ts'
+import type { InputForm, InputProblem } from '../model/parsed-input.ts'
+import { type ByteSink, problemAt } from '../model/form-reader.ts'
+import type { SourceText } from '../model/source-text.ts'
 import { type EscapeMode, pushCharacter, pushEscape } from './escapes.ts'
 
 /** Where the literal's text ends: before the closing quote, or where a line or the text ends without one. */

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { hexEncode } from '../../bytes/hex.ts'
 import { isInputProblem, parseInput } from '../parse-input.ts'
-import type { InputForm } from '../parsed-input.ts'
+import type { InputForm } from '../model/parsed-input.ts'
 
 const read = (text: string, form?: InputForm): string => {
   const result = parseInput(text, form === undefined ? {} : { form })

@@ -1,8 +1,8 @@
 /** Decides whether the strings of JSON records are base64 or text. The REST proxy prints either, and does not say which. */
 import { isUtf8 } from '../../bytes/utf8.ts'
-import { decodeBase64 } from '../plain/base64-decoder.ts'
-import { findMember, isNullLiteral, type Literal } from './literal.ts'
-import { isBase64 } from './printed-bytes.ts'
+import { decodeBase64 } from '../model/base64-decoder.ts'
+import { findMember, isNullLiteral, type Literal } from '../strings/literal.ts'
+import { isBase64 } from '../printed/printed-bytes.ts'
 
 /** Letters in the case of a word or a name, then perhaps a number. A Q without a U is the byte 01 rather than a word. */
 const WORD = /^(?!.*[Qq][^Uu])(?:[A-Z]+|[A-Z]?[a-z]+(?:[A-Z][a-z]+)*|[\da-f]{8,})?\d*$/

@@ -1,8 +1,8 @@
 /** Splits the console consumer's records into labels, headers, key and value. Which of them are printed is inferred from all records. */
 import type { Range } from '../../bytes/range.ts'
-import type { PrintedNote } from './printed-record.ts'
+import type { PrintedNote } from '../model/printed-record.ts'
 import { findHeadersEnd, HEADERS_START, KNOWN_HEADER, LABEL, NO_HEADERS } from './console-syntax.ts'
-import { createLeaf, type Literal, type LiteralMember, matchAt, toPrintedPart } from './literal.ts'
+import { createLeaf, type Literal, type LiteralMember, matchAt, toPrintedPart } from '../strings/literal.ts'
 
 const NAMES: Readonly<Record<string, string>> = {
   CreateTime: 'timestamp',

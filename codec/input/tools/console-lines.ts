@@ -2,16 +2,16 @@
  * Finds the records in the output of kafka-console-consumer: labels such as `Offset:4`, then headers, key and value, each if its
  * `print.` property is set. Nothing is quoted, so without labels only the look of the lines shows that they are records.
  */
-import { CLAIMED } from '../claims.ts'
+import { CLAIMED } from '../model/claims.ts'
 import { LOGGED_PROBLEM } from '../prose/no-bytes.ts'
-import { type SourceText, trimEnd } from '../source-text.ts'
+import { type SourceText, trimEnd } from '../model/source-text.ts'
 import { parsePrefixTime } from '../unwrap/known-prefixes.ts'
 import { isAside } from '../unwrap/unwrap.ts'
-import { areFrames } from '../whole-frames.ts'
+import { areFrames } from '../proof/whole-frames.ts'
 import { type ConsoleRecord, splitRecord, toConsoleLiterals } from './console-columns.ts'
 import { HEADERS_START, KNOWN_HEADER, LABEL, NO_HEADERS, OTHER_LINE } from './console-syntax.ts'
-import { type Literal, matchAt, parseLiteral } from './literal.ts'
-import { isEscapedBytes } from './printed-bytes.ts'
+import { type Literal, matchAt, parseLiteral } from '../strings/literal.ts'
+import { isEscapedBytes } from '../printed/printed-bytes.ts'
 
 const MAY_HAVE_RECORDS = /\t|^(?:CreateTime|LogAppendTime|Partition|Offset|Delivery|Epoch):|^NO_TIMESTAMP|^\\x/m
 const ESCAPE = /\\x[\dA-F]{2}/

@@ -1,6 +1,6 @@
 /** What the console consumer's output looks like, both as raw bytes and as text. The order is that of DefaultMessageFormatter. */
 import { findNumberHeader } from '../../nested/plain-formats.ts'
-import { matchAt } from './literal.ts'
+import { matchAt } from '../strings/literal.ts'
 
 export const LABEL = /(CreateTime|LogAppendTime|Partition|Offset|Delivery|Epoch):(-?\d{1,19}|NOT_PRESENT)|NO_TIMESTAMP/y
 export const NO_HEADERS = 'NO_HEADERS'

@@ -1,8 +1,8 @@
 /** Parses the records of `kafka-dump-log --print-data-log`. Key and payload are not quoted, so their sizes say where they end. */
-import type { PrintedRecord } from './printed-record.ts'
-import { SourceText } from '../source-text.ts'
-import { findSizedEnd } from './java-record.ts'
-import { createLeaf, type Literal, type LiteralMember, matchAt } from './literal.ts'
+import type { PrintedRecord } from '../model/printed-record.ts'
+import { SourceText } from '../model/source-text.ts'
+import { findSizedEnd } from '../printed/java-record.ts'
+import { createLeaf, type Literal, type LiteralMember, matchAt } from '../strings/literal.ts'
 
 /** A record, or the path of the file that follows, in which the folder names topic and partition. */
 const START = /\boffset: \d+ (?=(?:position|isValid|CreateTime|LogAppendTime|NoTimestampType): )|^Dumping .*/gm

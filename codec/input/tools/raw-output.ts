@@ -4,7 +4,7 @@
  */
 import { isUtf8, utf8Decode } from '../../bytes/utf8.ts'
 import { findHeadersEnd, HEADERS_START, LABEL, OTHER_LINE } from './console-syntax.ts'
-import { matchAt } from './literal.ts'
+import { matchAt } from '../strings/literal.ts'
 
 /** How much of a line identifies the tool. */
 const LINE_HEAD_BYTES = 400

@@ -1,6 +1,6 @@
 /** What the records in one section of a long text inherit from the sections before it. */
-import type { ParsedInput } from '../parsed-input.ts'
-import type { PrintedNote, PrintedRecord } from './printed-record.ts'
+import type { ParsedInput } from '../model/parsed-input.ts'
+import type { PrintedNote, PrintedRecord } from '../model/printed-record.ts'
 import { unwrapText } from '../unwrap/unwrap.ts'
 import { type DumpedPartition, findDumpedFiles } from './dump-log.ts'
 

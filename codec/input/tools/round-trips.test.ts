@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { isInputProblem, type InputForm, parseInput, type PrintedRecord } from '../parse-input.ts'
-import { ChunkDecoder, detectEncoding } from '../text-in-bytes.ts'
+import { ChunkDecoder, detectEncoding } from '../file/text-in-bytes.ts'
 
 type Bytes = Uint8Array | null
 interface Sent {

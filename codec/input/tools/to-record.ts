@@ -1,14 +1,14 @@
 /** Makes a record, and the chunks of its key and value, from an object that has a shape. */
 import { utf8Decode } from '../../bytes/utf8.ts'
 import type { RecordHeader } from '../../records/value.ts'
-import type { InputChunk } from '../parsed-input.ts'
-import type { PrintedRecord } from './printed-record.ts'
-import { ByteSink } from '../form-reader.ts'
-import type { SourceText } from '../source-text.ts'
-import { isCodePage } from './code-pages.ts'
-import { findMember, findPath, isNullLiteral, type Literal } from './literal.ts'
-import { isNodeBuffer, type PrintedBytes, readByteArray, readPrintedBytes } from './printed-bytes.ts'
-import { type PrintedEncoding, type RecordShape, USUAL_MEMBERS } from './shapes.ts'
+import type { InputChunk } from '../model/parsed-input.ts'
+import type { PrintedRecord } from '../model/printed-record.ts'
+import { ByteSink } from '../model/form-reader.ts'
+import type { SourceText } from '../model/source-text.ts'
+import { isCodePage } from '../printed/code-pages.ts'
+import { findMember, findPath, isNullLiteral, type Literal } from '../strings/literal.ts'
+import { isNodeBuffer, type PrintedBytes, readByteArray, readPrintedBytes } from '../printed/printed-bytes.ts'
+import { type PrintedEncoding, type RecordShape, USUAL_MEMBERS } from '../printed/shapes.ts'
 
 /** A longer key gets a chunk of its own, so that its bytes can be inspected. */
 const MAX_PLAIN_KEY = 256

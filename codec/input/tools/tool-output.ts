@@ -1,10 +1,10 @@
 /** Reads the records that tools and clients print, by their structure. `shapes.ts` lists them. */
-import type { InputChunk, InputForm } from '../parsed-input.ts'
-import type { PrintedNote } from './printed-record.ts'
-import { type FormReader, type ReaderResult, Skips } from '../form-reader.ts'
-import { SourceText } from '../source-text.ts'
+import type { InputChunk, InputForm } from '../model/parsed-input.ts'
+import type { PrintedNote } from '../model/printed-record.ts'
+import { type FormReader, type ReaderResult, Skips } from '../model/form-reader.ts'
+import { SourceText } from '../model/source-text.ts'
 import { judgeStrings } from './base64-parts.ts'
-import { detectCodePage } from './code-pages.ts'
+import { detectCodePage } from '../printed/code-pages.ts'
 import { parseConsoleLines } from './console-lines.ts'
 import { parseDumpLog } from './dump-log.ts'
 import {
@@ -14,9 +14,9 @@ import {
   parseSpringError,
   PRODUCER_START,
   SPRING_START,
-} from './java-record.ts'
-import { type Literal, parseLiteral } from './literal.ts'
-import { type Found, matchShapes, MAY_HAVE_OBJECTS, type RecordShape, SHAPES } from './shapes.ts'
+} from '../printed/java-record.ts'
+import { type Literal, parseLiteral } from '../strings/literal.ts'
+import { type Found, matchShapes, MAY_HAVE_OBJECTS, type RecordShape, SHAPES } from '../printed/shapes.ts'
 import { toRecordChunks } from './to-record.ts'
 
 /** The records, and what was guessed for all of them. */

@@ -6,12 +6,12 @@
  *     time=2026-03-02T10:15:10.100Z level=DEBUG msg="ConsumerRecord(topic = orders, ...)"
  */
 import type { Range } from '../../bytes/range.ts'
-import { applyTextChanges, type ChangedText, type TextChange } from '../changed-text.ts'
-import { ZERO_BYTES } from '../proof.ts'
-import { isLabelledAsId } from '../prose/not-bytes.ts'
-import { lastNotAfter, type LineOrigin, type SourceText } from '../source-text.ts'
-import { createLeaf, type Literal, type LiteralMember, matchAt, parseLiteral } from '../tools/literal.ts'
-import { matchShapes, MAY_HAVE_OBJECTS, SHAPES } from '../tools/shapes.ts'
+import { applyTextChanges, type ChangedText, type TextChange } from '../model/changed-text.ts'
+import { ZERO_BYTES } from '../proof/proof.ts'
+import { isLabelledAsId } from '../proof/not-bytes.ts'
+import { lastNotAfter, type LineOrigin, type SourceText } from '../model/source-text.ts'
+import { createLeaf, type Literal, type LiteralMember, matchAt, parseLiteral } from '../strings/literal.ts'
+import { matchShapes, MAY_HAVE_OBJECTS, SHAPES } from '../printed/shapes.ts'
 
 const MESSAGE_NAMES = '@?(?:formatted|rendered|short_?)?message|msg|@m|log|line|text(?:Payload)?|body|event|_raw'
 const MESSAGE_NAME = new RegExp(`^(?:${MESSAGE_NAMES})$`, 'i')

@@ -10,12 +10,18 @@
  * removed from a record's value. An entry of a structured log becomes its message (`log-entries.ts`), which is unwrapped again.
  */
 import type { Range } from '../../bytes/range.ts'
-import { applyTextChanges, type ChangedText, readChanged, type ReadResult, type TextChange } from '../changed-text.ts'
-import { byStart, subtract } from '../claims.ts'
-import { ZERO_BYTES } from '../proof.ts'
-import { CHARACTER_CELLS } from '../quotation-marks.ts'
-import { isSpace, type LineOrigin, skipSpace, SourceText, type Wrapping } from '../source-text.ts'
-import { findSizedValues } from '../tools/java-record.ts'
+import {
+  applyTextChanges,
+  type ChangedText,
+  readChanged,
+  type ReadResult,
+  type TextChange,
+} from '../model/changed-text.ts'
+import { byStart, subtract } from '../model/claims.ts'
+import { ZERO_BYTES } from '../proof/proof.ts'
+import { CHARACTER_CELLS } from '../cleanup/quotation-marks.ts'
+import { isSpace, type LineOrigin, skipSpace, SourceText, type Wrapping } from '../model/source-text.ts'
+import { findSizedValues } from '../printed/java-record.ts'
 import { KNOWN_PREFIXES, type KnownPrefix, nameContainer } from './known-prefixes.ts'
 import { withoutEntries } from './log-entries.ts'
 

@@ -2,7 +2,7 @@
 import { hexEncode } from '../../bytes/hex.ts'
 import { quotedText, visibleText } from '../../bytes/visible-text.ts'
 import { decodeHeaderValue } from '../../analysis/records/header-value.ts'
-import { asShown, type PrintedPart } from '../../input/tools/printed-record.ts'
+import { asShown, type PrintedPart } from '../../input/model/printed-record.ts'
 import { formatQuantity } from '../../bytes/quantities.ts'
 import { formatTimestamp } from './format-timestamp.ts'
 

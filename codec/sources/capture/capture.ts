@@ -2,7 +2,7 @@
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { type Connection, FrameList } from '../../conversation/frame-list.ts'
 import { KafkaStream } from '../../conversation/kafka-stream.ts'
-import type { InputPacket } from '../../input/parsed-input.ts'
+import type { InputPacket } from '../../input/model/parsed-input.ts'
 import type { ByteStream } from '../../net/byte-stream.ts'
 import { PacketParser } from '../../net/packet.ts'
 import { PreludeStage } from '../../net/prelude.ts'

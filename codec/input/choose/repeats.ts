@@ -1,0 +1,86 @@
+/**
+ * A text can show a logged message and its bytes, or a frame and a quotation from it. That is still one frame. Bytes that
+ * are written twice are two frames, in whatever forms: people compare what they got with what they expected.
+ */
+import { hexEncode } from '../../bytes/hex.ts'
+import { int32At } from '../../bytes/numbers.ts'
+import { extentOf, type Item, keepOnly, merge } from '../model/claims.ts'
+import { DUMP_FORMS } from '../dumps/hex-dump.ts'
+import type { Reading } from '../model/form-reader.ts'
+import type { InputChunk } from '../model/parsed-input.ts'
+import { MIN_FRAME_BYTES, resemblesFrame } from '../proof/proof.ts'
+import { isStructured, MAX_PARTS } from './rank-readings.ts'
+import type { SourceText } from '../model/source-text.ts'
+import { areFrames, hasRequestHeader } from '../proof/whole-frames.ts'
+
+/** A size in hex with spaces. Bytes that begin before or behind it are another attempt at the frame. */
+const SIZE_LENGTH = 12
+
+/** Merges a reading with that of the text which it left. A logged message that lacks bytes gets those of its repeat. */
+export function mergeOnce(source: SourceText, known: Reading, found: Reading): Reading {
+  const hasMessages = known.chunks.some(({ logged }) => logged)
+  const compared = Math.max(known.chunks.length, found.chunks.length) > MAX_PARTS ? [] : known.chunks
+  const twins = hasMessages ? findTwins(known.chunks, found.chunks) : new Map<InputChunk, Twin>()
+  const shown = compared.flatMap((chunk) => (chunk.logged ? [] : { chunk, hex: hexEncode(chunk.bytes, ' ') }))
+  // With several formats, od prints each row again on an indented line.
+  const isOtherView = (chunk: InputChunk, dump: InputChunk): boolean => {
+    const line = source.lineAt(extentOf(chunk).start)
+    const isInside = line > source.lineAt(extentOf(dump).start) && line <= source.lineAt(extentOf(dump).end) + 1
+    return isInside && DUMP_FORMS.includes(dump.form ?? known.form) && /^ {6,}[\w\\-]{1,22} /.test(source.line(line))
+  }
+  const isRepeated = (chunk: InputChunk): boolean => {
+    const { bytes, form = found.form } = chunk
+    // The Java client logs that list after the response.
+    if (form === 'version-list') return hasMessages
+    if (shown.length === 0 || bytes.length < MIN_FRAME_BYTES || isStructured(chunk)) return false
+    const hex = hexEncode(bytes, ' ')
+    const isQuotation = !resemblesFrame(bytes) && shown.some((other) => other.hex.indexOf(hex) > SIZE_LENGTH)
+    return isQuotation || shown.some((other) => other.hex.includes(hex) && isOtherView(chunk, other.chunk))
+  }
+  const repeats = new Set<Item>(found.chunks.filter(isRepeated))
+  const chunks = known.chunks.map((message) => {
+    const twin = twins.get(message)
+    if (!twin) return message
+    // Bytes with several frames stay together.
+    const isAlone = twin.length === twin.chunk.bytes.length
+    repeats.add(isAlone ? twin.chunk : message)
+    if (!isAlone || message.holes.length === 0) return message
+    const { omitsRecords: _, ...described } = message
+    return { ...described, bytes: twin.chunk.bytes, holes: [] }
+  })
+  const [first, second] = [{ ...known, chunks }, found].map((one) =>
+    keepOnly(source, one, (item) => !repeats.has(item), 'repeat'),
+  )
+  return merge(source, first!, second!)
+}
+
+/** A request's key, version and correlation id, or a response's correlation id. */
+const identityAt = (bytes: Uint8Array, at: number, isRequest: boolean): string =>
+  hexEncode(bytes.subarray(at, at + (isRequest ? 8 : 4)))
+
+/** A frame of a chunk. */
+interface Twin {
+  readonly chunk: InputChunk
+  readonly length: number
+}
+
+/** The frame that each logged message describes, if the text has its bytes too. */
+function findTwins(messages: readonly InputChunk[], chunks: readonly InputChunk[]): Map<InputChunk, Twin> {
+  const frames = new Map<string, Twin[]>()
+  for (const chunk of chunks.filter((one) => !isStructured(one) && areFrames(one.bytes)))
+    for (let at = 0, length; at < chunk.bytes.length; at += length) {
+      length = 4 + int32At(chunk.bytes, at)
+      const identity = identityAt(chunk.bytes, at + 4, hasRequestHeader(chunk.bytes, at + 4))
+      if (frames.get(identity)?.push({ chunk, length }) === undefined) frames.set(identity, [{ chunk, length }])
+    }
+  const twins = new Map<InputChunk, Twin>()
+  for (const message of messages) {
+    const { bytes, holes, frame, logged } = message
+    if (!logged || !frame) continue
+    const waiting = frames.get(identityAt(bytes, holes[0]?.at === 0 ? 0 : 4, frame.side === 'request')) ?? []
+    const index = waiting.slice(0, MAX_PARTS).findIndex(({ length }) => holes.length > 0 || length === bytes.length)
+    const [twin] = index < 0 ? [] : waiting.splice(index, 1)
+    if (twin) twins.set(message, twin)
+  }
+  return twins
+}
