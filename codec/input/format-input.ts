@@ -18,8 +18,7 @@ import type {
   SkipReason,
 } from './model/parsed-input.ts'
 import type { PrintedNote, PrintedRecord } from './model/printed-record.ts'
-import type { SizeMeaning } from './prose/false-sizes.ts'
-import type { Understood } from './prose/understood.ts'
+import type { SizeMeaning, Understood } from './model/understood.ts'
 import { listFormsIn } from './model/parsed-input.ts'
 import { CLIENT_LABELS } from './prose/clients.ts'
 import { formatWayToBytes, GET_BYTES_PAGE } from './prose/get-bytes.ts'

@@ -32,6 +32,32 @@ export const CODEC_LAYERS = [
   'index',
 ]
 
+/** The folders and files of `codec/input/`, from the lowest layer up. */
+const INPUT_LAYERS = [
+  'model',
+  'proof',
+  'prose',
+  'strings',
+  'plain',
+  'dumps',
+  'packets',
+  'cleanup',
+  'printed',
+  'unwrap',
+  'tools',
+  'logs',
+  'literals',
+  'json',
+  'by-field',
+  'streams',
+  'secrets',
+  'file',
+  'choose',
+  'format-input.ts',
+  'parse-input.ts',
+  'long',
+]
+
 /** The folders and files of `codec/diagnose/`, from the lowest layer up. */
 const DIAGNOSE_LAYERS = [
   'diagnosis.ts',
@@ -82,7 +108,7 @@ const ANALYSIS_LAYERS = [
  * The folders of `codec/` that have layers of their own.
  * @type {Readonly<Record<string, readonly string[]>>}
  */
-const INNER_LAYERS = { diagnose: DIAGNOSE_LAYERS, analysis: ANALYSIS_LAYERS }
+const INNER_LAYERS = { input: INPUT_LAYERS, diagnose: DIAGNOSE_LAYERS, analysis: ANALYSIS_LAYERS }
 
 /**
  * The folders of `app/`, from the lowest layer up: each imports only itself and those before it. A file in this list is

@@ -1,7 +1,7 @@
 /** Gives the frames of a log their times and connections, and puts them in the order in which they were sent. */
 import type { Side } from '../../frame/header.ts'
-import type { LineContext, NodeEvent } from '../../input/logs/line-context.ts'
-import { Clock } from '../../input/proof/dumped-packet.ts'
+import type { LineContext, NodeEvent } from '../../input/model/logged-context.ts'
+import { Clock } from '../../input/packets/packet-times.ts'
 import type { ConnectionEnd, InputContext, InputForm } from '../../input/model/parsed-input.ts'
 import { LoggedConnections } from './logged-connections.ts'
 

@@ -1,5 +1,5 @@
 /** Follows the connections that a log names, through all its sections. Times are in microseconds. */
-import type { LoggedNode, NodeEvent } from '../../input/logs/line-context.ts'
+import type { LoggedNode, NodeEvent } from '../../input/model/logged-context.ts'
 import type { ConnectionEnd, InputConnection } from '../../input/model/parsed-input.ts'
 
 /** The Java client numbers its connection to a coordinator down from here, or puts `+` before the broker's id. */

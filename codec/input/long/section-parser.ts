@@ -7,7 +7,7 @@ import { DUMP_FORMS } from '../dumps/hex-dump.ts'
 import { readBlocks } from '../dumps/read-blocks.ts'
 import { LINE_FORMS } from './is-stray.ts'
 import { hasNoBytes, isLog, isLongLog, readLongLog } from './long-log.ts'
-import { Clock } from '../proof/dumped-packet.ts'
+import { Clock } from '../packets/packet-times.ts'
 import { headsView, PacketJoiner } from '../packets/strip.ts'
 import { parseLaterSection, parseSource } from '../parse-input.ts'
 import {

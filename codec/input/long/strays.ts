@@ -21,7 +21,7 @@ import {
 import { PROOF, proofOf } from '../proof/proof.ts'
 import { mayBeFrame } from '../choose/read-all.ts'
 import { findOverlap } from '../secrets/secret-lines.ts'
-import { lastNotAfter, SourceText } from '../model/source-text.ts'
+import { lastNotAfter, SourceText, type StrayFilter } from '../model/source-text.ts'
 
 type Parsed = ParsedInput | InputProblem
 
@@ -31,7 +31,7 @@ const MAX_SHARE_OF_LINES = 0.25
 const MAX_RECENT_FRAMES = 16
 
 /** The strays of one log, whose sections are read in order. */
-export class Strays {
+export class Strays implements StrayFilter {
   /** Of the sections before the current one. */
   #earlier = { lines: 0, strayLines: 0, frames: [] as readonly InputChunk[] }
   #section = new SourceText('')

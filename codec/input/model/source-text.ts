@@ -1,5 +1,7 @@
 /** A pasted text with its lines, which are counted when first needed, and the classes of characters that readers use. */
-import type { Strays } from '../long/strays.ts'
+import type { Range } from '../../bytes/range.ts'
+import type { Reading } from './form-reader.ts'
+import type { InputChunk, InputForm } from './parsed-input.ts'
 
 /** The index of the last of `starts`, up to `last`, that is not larger than `value`; 0 where all are. */
 export function lastNotAfter(starts: ArrayLike<number>, value: number, last = starts.length - 1): number {
@@ -83,9 +85,16 @@ export interface LineOrigin {
   readonly container: string
 }
 
+/** What readers ask about the random words of a long log. `long/strays.ts` answers. */
+export interface StrayFilter {
+  drop(source: SourceText, reading: Reading): Reading | undefined
+  takeBytesIn(source: SourceText, parts: readonly Range[]): boolean
+  isToken(source: SourceText, chunk: InputChunk, form: InputForm): boolean
+}
+
 /** The long log that a text is made from. */
 export interface LongLog {
-  readonly strays: Strays
+  readonly strays: StrayFilter
   /** The offset in the log's current section of an offset in the text. */
   readonly original: (offset: number) => number
 }

@@ -9,7 +9,8 @@ import { type Reading, Skips } from '../model/form-reader.ts'
 import type { InputChunk, InputPacket } from '../model/parsed-input.ts'
 import type { SourceText } from '../model/source-text.ts'
 import { ChunkStream, inOrder, type PacketText } from './chunk-stream.ts'
-import { Clock, findPacketEnds, guessLink, parseTime } from '../proof/dumped-packet.ts'
+import { findPacketEnds, guessLink } from '../proof/dumped-packet.ts'
+import { Clock, parseTime } from './packet-times.ts'
 
 /** Wireshark's views of a packet that show the application's bytes better than the packet itself, and all other views. */
 const SECTION = /^(.{1,60}?)\s\(\d+\sbytes?\):?$/

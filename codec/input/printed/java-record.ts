@@ -12,7 +12,8 @@ import {
   parseLiteral,
   toPrintedPart,
 } from '../strings/literal.ts'
-import { BYTE_ARRAY, isEscapedBytes } from './printed-bytes.ts'
+import { isEscapedBytes } from '../strings/escapes.ts'
+import { BYTE_ARRAY } from './printed-bytes.ts'
 
 export const JAVA_START = 'ConsumerRecord(topic = '
 

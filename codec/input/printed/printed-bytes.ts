@@ -4,7 +4,7 @@ import type { PartCaveat } from '../model/printed-record.ts'
 import { decodeBase64 } from '../model/base64-decoder.ts'
 import { ByteSink } from '../model/form-reader.ts'
 import type { SourceText } from '../model/source-text.ts'
-import { pushEscape } from '../strings/escapes.ts'
+import { isEscapedBytes, pushEscape } from '../strings/escapes.ts'
 import { isCodePage, toByte } from './code-pages.ts'
 import { findMember, isNullLiteral, type Literal, matchAt } from '../strings/literal.ts'
 import type { PrintedEncoding } from './shapes.ts'
@@ -114,9 +114,6 @@ export function readByteArray(source: SourceText, { members }: Literal): ByteSin
   }
   return sink
 }
-
-/** Whether Kafka's Bytes.toString() can have written it. That escapes the backslash and all but printable ASCII. */
-export const isEscapedBytes = (printed: string): boolean => !/[^ -~]|\\(?!x(?:[0189A-F][\dA-F]|5C|7F))/i.test(printed)
 
 function readPrinted(source: SourceText, { start, end }: Literal, size: number | undefined): PrintedBytes {
   const { text } = source

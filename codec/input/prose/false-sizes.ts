@@ -2,17 +2,7 @@
 import { hexEncode } from '../../bytes/hex.ts'
 import type { Range } from '../../bytes/range.ts'
 import { RECORD_TYPE_NAMES } from '../../net/tls/record-splitter.ts'
-
-/** The meaning of four bytes that a program read as a size. */
-export interface SizeMeaning {
-  readonly protocol: 'http' | 'http-request' | 'http2' | 'tls' | 'ssh' | 'amqp' | 'line-breaks' | 'text'
-  /** The four bytes as text, or for TLS the kind of record, such as `handshake`. */
-  readonly text: string
-  /** For TLS, such as `TLS 1.2`. */
-  readonly version?: string
-  /** Eight hex digits. */
-  readonly hex: string
-}
+import type { SizeMeaning } from '../model/understood.ts'
 
 /** First four characters of protocols that reach a Kafka port by mistake. */
 const STARTS: Partial<Record<string, SizeMeaning['protocol']>> = {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { isInputProblem, parseInput } from '../parse-input.ts'
 import type { InputForm } from '../model/parsed-input.ts'
-import type { InputFact } from './understood.ts'
+import type { InputFact } from '../model/understood.ts'
 
 const factsIn = (text: string, form?: InputForm): readonly InputFact[] | string => {
   const result = parseInput(text, form === undefined ? {} : { form })

@@ -4,23 +4,9 @@
  */
 import { type FormReader, problemAt } from '../model/form-reader.ts'
 import type { SourceText } from '../model/source-text.ts'
+import type { InputFact, Understood } from '../model/understood.ts'
 import { findRejectedVersions } from './api-mentions.ts'
-import { findFalseSizes, type SizeMeaning } from './false-sizes.ts'
-
-/** One thing that a text without bytes says. */
-export interface InputFact {
-  readonly name: string
-  readonly value: string
-  /** What a number really is, such as the text `HTTP` that was read as a size. */
-  readonly meaning?: SizeMeaning
-  readonly line: number
-}
-
-/** A text that has no bytes but can be understood. */
-export interface Understood {
-  readonly kind: 'kafka-dump-log' | 'size-in-message' | 'unsupported-version'
-  readonly facts: readonly InputFact[]
-}
+import { findFalseSizes } from './false-sizes.ts'
 
 /** Keys that kafka-dump-log prints; several of them on a line identify it. */
 const DUMP_KEYS =

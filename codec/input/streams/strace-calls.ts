@@ -1,6 +1,6 @@
 /** Parses the lines of strace into system calls with the bytes that they read or wrote. */
 import type { Range } from '../../bytes/range.ts'
-import { parseTime } from '../proof/dumped-packet.ts'
+import { parseTime } from '../packets/packet-times.ts'
 import { ByteSink } from '../model/form-reader.ts'
 import type { SourceText } from '../model/source-text.ts'
 import { quotedExtent, readInner } from '../strings/read-quoted.ts'

@@ -117,3 +117,6 @@ export function pushCharacter(value: number, mode: EscapeMode, sink: ByteSink): 
   else if (value === REPLACEMENT) sink.holes.push({ at: sink.length, isReplaced: true })
   else sink.append(utf8Encode(String.fromCodePoint(value)))
 }
+
+/** Whether Kafka's Bytes.toString() can have written it. That escapes the backslash and all but printable ASCII. */
+export const isEscapedBytes = (printed: string): boolean => !/[^ -~]|\\(?!x(?:[0189A-F][\dA-F]|5C|7F))/i.test(printed)

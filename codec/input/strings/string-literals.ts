@@ -1,13 +1,12 @@
 /** Reads bytes written as strings with escapes, with the quotes of any language or without quotes. */
 import { hexDecode } from '../../bytes/hex.ts'
-import { isEscapedBytes } from '../printed/printed-bytes.ts'
 import type { InputForm, InputProblem, InputSkip, SkipReason } from '../model/parsed-input.ts'
 import { chunkOf, guessFields, joinLiterals, type Literal, splitWhere } from '../proof/join-literals.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../model/form-reader.ts'
 import { isWordPart, type SourceText } from '../model/source-text.ts'
 import { PROOF, proofOf } from '../proof/proof.ts'
 import { repeatsCorrelationId } from '../proof/whole-frames.ts'
-import { type EscapeMode, REPLACEMENT_IN_TEXT } from './escapes.ts'
+import { type EscapeMode, isEscapedBytes, REPLACEMENT_IN_TEXT } from './escapes.ts'
 import { type QuotedExtent, quotedExtent, readInner } from './read-quoted.ts'
 
 /** An escape that gives a byte by its number, not text. */

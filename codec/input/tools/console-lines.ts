@@ -11,7 +11,7 @@ import { areFrames } from '../proof/whole-frames.ts'
 import { type ConsoleRecord, splitRecord, toConsoleLiterals } from './console-columns.ts'
 import { HEADERS_START, KNOWN_HEADER, LABEL, NO_HEADERS, OTHER_LINE } from './console-syntax.ts'
 import { type Literal, matchAt, parseLiteral } from '../strings/literal.ts'
-import { isEscapedBytes } from '../printed/printed-bytes.ts'
+import { isEscapedBytes } from '../strings/escapes.ts'
 
 const MAY_HAVE_RECORDS = /\t|^(?:CreateTime|LogAppendTime|Partition|Offset|Delivery|Epoch):|^NO_TIMESTAMP|^\\x/m
 const ESCAPE = /\\x[\dA-F]{2}/
