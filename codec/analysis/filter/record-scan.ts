@@ -1,4 +1,5 @@
 /** Collects the exchanges with records as frames arrive, and filters record by record. */
+import { API } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { ExchangeTracker } from '../exchanges.ts'
 import { type Exchange, type Filter, matchesFilter } from './filter.ts'
@@ -96,9 +97,11 @@ export class RecordScan {
   readonly add: FrameSink = (index, bytes, gaps) => {
     const isWanted = mayHaveRecords(this.list, index)
     const frame = toRecordFrame(this.list, index, isWanted ? bytes.slice() : bytes, gaps)
-    this.reader.learn(frame)
     if (isWanted) this.#pending.set(index, frame)
-    this.#tracker.take(index, bytes, gaps)
+    const { isReadCommitted } = this.#tracker.take(index, bytes, gaps)
+    // A Fetch request has nothing else to learn from, and the tracker has just read that.
+    const isFetchRequest = frame.spec.apiKey === API.Fetch && frame.spec.side === 'request'
+    if (!isFetchRequest || isReadCommitted) this.reader.learn(frame)
     // A pipe can bring records without an end.
     if (frame.printed) this.list.printed.delete(index)
   }
