@@ -185,11 +185,16 @@ function namesEdits({ edits }: SchemaTrial, best: Explanation): boolean {
 
 const hasNeighbours = ({ facts }: Cause): boolean => facts.orMissing !== undefined
 
+/** A request whose added field must not be dropped has no rewrite. Its cause then names that field. */
+const namesNeededField = ({ edits }: SchemaTrial, { noRewrite }: Explanation): boolean =>
+  noRewrite?.reason === 'lost-value' &&
+  edits.every(({ kind, field }) => kind === 'add' && field === noRewrite.path?.replace(/\[\d+\]/g, '[]'))
+
 /** The first cause is right if its fix or its rewrite restores the frame, or if it names the edits. */
 export function judgeSchemaTrial(trial: SchemaTrial, diagnosis: Diagnosis): 'none' | 'right' | 'hedged' | 'sure' {
   const [best] = diagnosis.explanations
   if (!best || best.code !== diagnosis.rootCause?.code) return 'none'
-  if (restores(trial, best) || namesEdits(trial, best)) return 'right'
+  if (restores(trial, best) || namesEdits(trial, best) || namesNeededField(trial, best)) return 'right'
   return isSure(diagnosis) ? 'sure' : 'hedged'
 }
 /** The frame as an encoder writes it that has these fields, by name, although their version lacks them. */

@@ -7,7 +7,7 @@
  */
 import { isSameValue } from '../../edit/versions/carry-over.ts'
 import type { Layout } from '../../layout/layout.ts'
-import { type Cause, type Explanation, type ExplanationCode, WHOLE_FRAME_CODES } from '../diagnosis.ts'
+import { type Explanation, type ExplanationCode, WHOLE_FRAME_CODES } from '../diagnosis.ts'
 import { withDerivedValue } from '../rewrite/derived-value.ts'
 import { decodeAsExplained, isOtherLayout, withRewrite } from '../rewrite/with-rewrites.ts'
 import { implausibility } from '../score/plausibility.ts'
@@ -53,14 +53,22 @@ function capScores(
   return explanations.map((one) => (isMimic(one.code) && one.score > limit ? { ...one, score: limit } : one))
 }
 
-/** A fix that changes what a request does comes behind the versions that have its field, however their values score. */
+/**
+ * A fix that changes what a request does comes behind the versions that have its field. They take its place, unless an
+ * integer that is too wide explains the extra bytes better than they do.
+ */
 function preferNeededValue(explanations: readonly Explanation[]): readonly Explanation[] {
-  const causesOf = (one: Explanation): Cause[] => [one, ...(one.also ?? [])]
-  return explanations.map((version) => {
-    const dropsValue = (one: Explanation): boolean =>
-      causesOf(one).some((cause) => changesRequest(cause) && isFieldOfVersion(cause, version))
-    const score = isOtherBody(version) ? bestScore(explanations, dropsValue) + 1 : -Infinity
-    return score > version.score ? { ...version, score } : version
+  const dropsValueOf = (one: Explanation, version: Explanation): boolean =>
+    isOtherBody(version) &&
+    [one, ...(one.also ?? [])].some((cause) => changesRequest(cause) && isFieldOfVersion(cause, version))
+  const widthScore = bestScore(explanations, ({ code, also }) => code === 'integer-width' && !also)
+  const raised = explanations.map((version) => {
+    const score = bestScore(explanations, (one) => dropsValueOf(one, version)) + 1
+    return score > version.score && widthScore <= version.score ? { ...version, score } : version
+  })
+  return raised.map((one) => {
+    const score = bestScore(raised, (version) => dropsValueOf(one, version)) - 1
+    return score > -Infinity && score < one.score ? { ...one, score } : one
   })
 }
 
