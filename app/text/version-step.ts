@@ -17,7 +17,9 @@ export function describeChanges(part: string, { givenUp = [], filled = [], hasUn
       : `${name} in the ${part} cannot be derived, so it has its default.`
   })
   if (givenUp.length > 0)
-    sentences.unshift(`The ${part} has lost ${givenUp.join(', ')} where you changed a key or records. Undo goes back.`)
+    sentences.unshift(
+      `The ${part} has lost ${givenUp.join(', ')} of elements whose key or records have changed. Undo goes back.`,
+    )
   if (hasUnconvertedRecords)
     sentences.push(`The ${part} has records that could not be read, so they keep their format.`)
   return [...new Set(sentences)]

@@ -100,7 +100,7 @@ const MAX_CONSEQUENCES = 2
 function foldConsequences(lines: readonly string[], paint: Paint): string[] {
   const more = lines.length - MAX_CONSEQUENCES
   const shown = lines.slice(0, MAX_CONSEQUENCES).map((text) => `  ${paint('dim', 'resulting error:')} ${text}`)
-  return more > 0 ? [...shown, `  and ${more} more (--format json lists all)`] : shown
+  return more > 0 ? [...shown, `  and ${more} more (--format json lists more)`] : shown
 }
 
 /** Removes the last sentence of the text if it is among those already printed. */
@@ -119,7 +119,7 @@ function moreText(others: readonly OtherFit[]): string[] {
   if (others.length === 0) return []
   const apis = new Set(others.flatMap(({ spec }) => spec.apiKey ?? []))
   const what = apis.size < others.length ? 'possibilities' : others.length === 1 ? 'API' : 'APIs'
-  return [`  and ${others.length} more ${what} (--format json lists all)`]
+  return [`  and ${others.length} more ${what} (--format json lists more)`]
 }
 
 /** The repairs of one explanation. Versions with the same layout have the same rewrite, which is printed once. */

@@ -14,7 +14,17 @@ const remakes = new WeakMap<Uint8Array, Remake>()
 /** The version steps that led to these bytes, before any edits. */
 export const stepsOf = (bytes: Uint8Array): readonly VersionStep[] => stepsByBytes.get(bytes) ?? []
 
-export const noteSteps = (bytes: Uint8Array, steps: readonly VersionStep[]): void => void stepsByBytes.set(bytes, steps)
+const noteSteps = (bytes: Uint8Array, steps: readonly VersionStep[]): void => void stepsByBytes.set(bytes, steps)
+
+const editorSteps = new WeakSet<VersionStep>()
+
+export function noteEditorSteps(bytes: Uint8Array, steps: readonly VersionStep[]): void {
+  noteSteps(bytes, steps)
+  for (const step of steps) editorSteps.add(step)
+}
+
+/** The editor has told what such a step lost. */
+export const isEditorStep = (step: VersionStep): boolean => editorSteps.has(step)
 
 /** Lets a frame that is new to the page owe nothing to the one that it replaces. */
 export const noteNewFrame = (bytes: Uint8Array): void => noteSteps(bytes, stepsOf(bytes))

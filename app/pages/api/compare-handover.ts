@@ -1,6 +1,6 @@
 /** Lets Compare convert the editor's frames as the editor would, whichever menu opens it. */
 import { decodeAs, SIDES } from '../../../codec/index.ts'
-import { convertFrame, noteRemake, noteSteps } from '../../features/compare/convert-frame.ts'
+import { convertFrame, noteRemake, noteEditorSteps } from '../../features/compare/convert-frame.ts'
 import { isWholeFrame } from '../../features/share/open-exchange.ts'
 import type { EditorExchange } from './exchange.ts'
 
@@ -10,7 +10,7 @@ function handOver(exchange: EditorExchange): void {
     const { bytes, spec } = exchange[side].source()
     const { steps = [] } = conversions[side] ?? {}
     const last = steps.at(-1)?.to
-    noteSteps(bytes, last?.failed === false && last.version === spec.version ? steps : [])
+    noteEditorSteps(bytes, last?.failed === false && last.version === spec.version ? steps : [])
   }
   const asked = exchange.request.source()
   if (!error || !exchange.isError() || !isWholeFrame(asked)) return

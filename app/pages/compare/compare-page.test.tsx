@@ -138,6 +138,7 @@ test('what the editor set aside returns here too', async () => {
   await type(user, 'request', 'body.GroupId', 'other')
   await user.click(find('.version-changes button'))
   await screen.findByRole('group', { name: 'Side' })
+  expect(notice() ?? '').not.toContain('The v2 request')
   await convertB(user, 'v3')
   expect(bytesOfB().replace(/\s/g, '')).toMatch(/00046d696e65$/)
 })

@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
-import { stepsOf } from '../../features/compare/convert-frame.ts'
+import { isEditorStep, stepsOf } from '../../features/compare/convert-frame.ts'
 import { describeSteps, type SteppedFrame } from '../../text/version-step.ts'
 import { Notice } from '../../ui/notice.tsx'
 import type { Slot } from './comparison.ts'
@@ -11,7 +11,7 @@ function useSteppedFrame(document: ByteDocument): SteppedFrame {
   const bytes = useDocument(document, (state) => state.bytes)
   const { side = 'request', version } = useDocument(document, (state) => state.spec)
   const step = stepsOf(bytes).at(-1)
-  return { side, bytes, step: step?.to.version === version ? step : undefined }
+  return { side, bytes, step: step && step.to.version === version && !isEditorStep(step) ? step : undefined }
 }
 
 export function StepNotice({ a, b }: Readonly<Record<Slot, ByteDocument>>) {

@@ -270,7 +270,7 @@ describe('what is to be read', () => {
     )
     expect(list[4]).toContain('Heartbeat response v4: ')
     const { readings } = (await decode(heartbeat)).json.frames[0]!
-    expect(list.at(-1)).toBe(`  and ${readings.length - 5} more APIs (--format json lists all)`)
+    expect(list.at(-1)).toBe(`  and ${readings.length - 5} more APIs (--format json lists more)`)
     expect(new Set(readings.map(({ apiKey }) => apiKey)).size).toBe(readings.length)
   })
 })
