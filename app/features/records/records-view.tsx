@@ -3,7 +3,7 @@
  * exports.
  */
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { formatNumber } from '../../../codec/index.ts'
+import { formatCount, formatNumber } from '../../../codec/index.ts'
 import type { RecordFormat } from '../../../codec/index.ts'
 import { showSchemaDialog } from '../../document/schema-store.ts'
 import { Button } from '../../ui/button.tsx'
@@ -103,8 +103,8 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
       </div>
       {!isPasted && count > counted && (
         <Phrase as="p" className="records-note">
-          The table also lists {formatNumber(count - counted)} from control batches or truncated batches, which are not
-          counted.
+          The table also lists {formatCount(count - counted, 'record')} of control batches or truncated batches, which
+          are not counted.
         </Phrase>
       )}
       {!isPasted &&

@@ -66,4 +66,5 @@ it.each([1, 3, 500])('finds the last of %i groups in __consumer_offsets', async 
   }
   expect(await linesOf(capture, 'records', '--filter', 'group!=g0x')).toHaveLength(2 * count - 1)
   expect(await linesOf(capture, 'records', '--filter', 'group=a')).toEqual([])
+  expect(await linesOf(capture, 'frames', '--filter', 'group=g0')).toEqual([])
 })

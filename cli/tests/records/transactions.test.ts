@@ -6,6 +6,7 @@ import { concat } from '../../../codec/bytes/byte-arrays.ts'
 import { ConversationWriter, encodeRecords, ERROR, parseFilter, utf8Decode } from '../../../codec/index.ts'
 import { NO_SCHEMAS } from '../../../codec/nested/values/types.ts'
 import { readRecords } from '../../../codec/public/read-capture.ts'
+import { analyseCapture } from '../../../codec/testdata/sequences.ts'
 import { type Body, Scene, toCapture } from '../../../codec/testdata/scene.ts'
 import { batchOf, fetch, type Link, produce, produced, times } from '../../../codec/testdata/scene-steps.ts'
 import { runWith } from '../../testing/fake-io.ts'
@@ -194,4 +195,16 @@ it('says when a pipe could not wait for a marker', { tags: 'slow' }, async () =>
   const { out, notes } = await runWith(['records', '--filter', 'offset:0'], segment)
   expect(out).toContain('[end not seen]')
   expect(notes).toContain('1 frame was filtered or printed before its transaction had an outcome')
+})
+
+it.each([
+  [0, 'PrepareCommit'],
+  [ERROR.INVALID_PRODUCER_EPOCH, 'Ongoing'],
+])('after a commit with the error code %i, the state panel says %s', async (errorCode, state) => {
+  const scene = new Scene()
+  const link = scene.connect()
+  write(link)
+  endTxn(link, true, errorCode)
+  const { analysis } = await analyseCapture(toCapture(scene))
+  expect(analysis.notes.model.transactions.all.get('t')?.state.value).toBe(state)
 })

@@ -156,8 +156,8 @@ class Parser {
       ? asTerms(propertyTerm(name, operator, value))
       : fieldTerms(name, operator, value, isQuoted)
     if (!isProperty(name) && !isKnownField(name)) this.hint ??= `No Kafka schema has a field "${name}".`
-    if (typeof terms === 'string' || operator !== '=') return terms
-    // `group=shop` has always found the records of Kafka's own topics by their summary, and `CN=app` a client id.
+    if (typeof terms === 'string' || operator !== '=' || name === 'group') return terms
+    // `protocol=range` also finds the records of Kafka's own topics by their summary, and `CN=app` a client id.
     const inNames = word(this.text.slice(start, this.#at)) as FilterTerm
     return terms.map(({ needs, matches }) => ({
       needs: needs === 'list' ? 'facts' : needs,

@@ -137,7 +137,7 @@ function describeFencing({ list }: ClusterModel, id: string, fencing: Fencing, r
     return {
       ...common,
       start: Math.max(began, list.time(list.first)),
-      what: `The transaction ${id} of ${client} timed out: it was open for ${formatDuration(time - began)}, beyond its timeout of ${formatDuration(timeoutMs * 1000)} (${name}).`,
+      what: `The transaction ${id} of ${client} timed out: ${formatDuration(time - began)} after it began, beyond its timeout of ${formatDuration(timeoutMs * 1000)}, the producer got ${name}.`,
       advice: adviseFor(
         party,
         "Commit sooner, or raise {transactionTimeout} within the broker's transaction.max.timeout.ms.",
