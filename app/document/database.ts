@@ -48,20 +48,47 @@ export function createDatabaseStorage(name: string): DocumentStorage {
       if (error && before.result) await run('readwrite', (infos) => infos.put(before.result))
       if (error) throw error
     },
-    remove: (ids, isUnwanted) =>
-      run(
-        'readwrite',
-        (infos, contents) => {
-          const remove = (id: string): void => [infos, contents].forEach((store) => store.delete(id))
-          if (!isUnwanted) return ids.forEach(remove)
-          for (const id of ids) {
-            const found = infos.get(id) as IDBRequest<FoundInfo | undefined>
-            found.onsuccess = () => found.result && isUnwanted(found.result) && remove(id)
+    async remove(ids, isUnwanted) {
+      if (!isUnwanted) {
+        await run('readwrite', (...stores) => ids.forEach((id) => stores.forEach((store) => store.delete(id))))
+        return
+      }
+      const usage = await measureUsage()
+      let freed = 0
+      const removeUnwanted = (infos: IDBObjectStore, contents: IDBObjectStore): void => {
+        for (const id of ids) {
+          const found = infos.get(id) as IDBRequest<FoundInfo | undefined>
+          found.onsuccess = () => {
+            if (!found.result || !isUnwanted(found.result)) return
+            for (const store of [infos, contents]) store.delete(id)
+            freed += found.result.size ?? 0
           }
-        },
-        isUnwanted !== undefined,
-      ),
+        }
+      }
+      await run('readwrite', removeUnwanted, true)
+      if (freed > MIN_BLOB_BYTES) await awaitUsageBelow(usage)
+    },
   }
+}
+
+/** Chromium keeps larger values in files of their own, and deletes those some time after the transaction. */
+const MIN_BLOB_BYTES = 64 * 1024
+const USAGE_POLL_MS = 100
+const MAX_USAGE_POLLS = 100
+
+/** NaN where the page cannot ask, as without HTTPS. */
+async function measureUsage(): Promise<number> {
+  try {
+    return (await navigator.storage.estimate()).usage ?? NaN
+  } catch {
+    return NaN
+  }
+}
+
+/** A write right after an eviction would still find no room. */
+async function awaitUsageBelow(usage: number): Promise<void> {
+  for (let polls = 0; polls < MAX_USAGE_POLLS && (await measureUsage()) >= usage; polls++)
+    await new Promise((resolve) => setTimeout(resolve, USAGE_POLL_MS))
 }
 
 /** `onClose` is called when the database can no longer be used. */
