@@ -1,9 +1,10 @@
 /** The values of record sets with all compressed content opened, in order to write the records in another form. */
 import type { Layout } from '../layout/layout.ts'
+import { isBroken } from '../layout/problem.ts'
 import { isMeasure } from '../layout/shape.ts'
 import { childRows } from '../message/value.ts'
 import { batchValue, isBatchComplete, messageFields, messageValue, recordValues } from './batch-values.ts'
-import { isCodec } from './compression/codecs.ts'
+import { codecStartingAt, isCodec } from './compression/codecs.ts'
 import { loadCodec } from './decompress.ts'
 import { findCompressedRecords } from './find-compressed.ts'
 import { openLoadedRecords } from './open-compressed.ts'
@@ -19,11 +20,16 @@ export async function openBatches(layout: Layout, row = 0): Promise<RecordBatch[
   return openLoadedBatches(layout, row)
 }
 
-/** Loads the codecs of the compressed records below a row. */
+/** Loads the codecs of the compressed records below a row. In a broken frame, those can be anywhere. */
 export async function loadCodecsIn(layout: Layout, row = 0): Promise<void> {
   const types = new Set<string>()
   for (let at = row, end = layout.subtreeEnd(row); at < end; at++)
     if (layout.shape(at).role === 'opaque') types.add(layout.shape(at).type)
+  if (layout.tape.problems.some(({ severity }) => isBroken(severity)))
+    for (let at = layout.start(row), end = layout.end(row) - 3; at < end; at++) {
+      const codec = codecStartingAt(layout.bytes, at)
+      if (codec) types.add(codec)
+    }
   await Promise.all([...types].filter(isCodec).map(loadCodec))
 }
 

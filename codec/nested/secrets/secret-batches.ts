@@ -5,7 +5,7 @@
 import { int32At } from '../../bytes/numbers.ts'
 import { type Secrecy, type SecretRange, secrecyOf, toSecretRange } from '../../layout/secrets.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
-import { type Codec, codecOf } from '../../records/compression/codecs.ts'
+import { type Codec, codecOf, codecStartingAt } from '../../records/compression/codecs.ts'
 import { decompressContent, type Decompressors } from '../../records/decompress.ts'
 import { findValidBatch } from '../../records/unaligned.ts'
 import { BATCH_HEADER, MESSAGE_HEAD } from '../../records/value.ts'
@@ -33,15 +33,6 @@ let scratch: Uint8Array | undefined
 
 /** Before its value, a record of Connect has a few numbers and a connector's name. */
 const MAX_RECORD_HEAD = 300
-
-/** The first four bytes of the streams that clients write. Snappy has them only in the Java client's framing. */
-function codecStartingAt(bytes: Uint8Array, at: number): Codec | undefined {
-  const start = int32At(bytes, at) >>> 0
-  if (start === 0x1f8b0800) return 'gzip'
-  if (start === 0x82534e41) return 'snappy'
-  if (start === 0x04224d18) return 'lz4'
-  return start === 0x28b52ffd ? 'zstd' : undefined
-}
 
 /** After lost bytes, records can begin in what looks like a header. The first byte would find the batch itself again. */
 const searchStartOf = ({ start }: BatchCursor): number => start + 1

@@ -2,6 +2,7 @@
  * The table of compression codecs. To add a codec, add a row here, its file in this folder, and its description in the
  * catalog.
  */
+import { int32At } from '../../bytes/numbers.ts'
 import type { HeaderChecksum } from './lz4.ts'
 import type { Output } from './output.ts'
 import type { SnappyFraming } from './xerial.ts'
@@ -90,4 +91,13 @@ export function describeCodecs(magic: number): string {
     .slice(1)
     .map(({ name }) => name)
   return `${names.slice(0, -1).join(', ')} or ${names.at(-1)!}`
+}
+
+/** The first four bytes of the streams that clients write. Snappy has them only in the Java client's framing. */
+export function codecStartingAt(bytes: Uint8Array, at: number): Codec | undefined {
+  const start = int32At(bytes, at) >>> 0
+  if (start === 0x1f8b0800) return 'gzip'
+  if (start === 0x82534e41) return 'snappy'
+  if (start === 0x04224d18) return 'lz4'
+  return start === 0x28b52ffd ? 'zstd' : undefined
 }
