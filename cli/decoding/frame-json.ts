@@ -78,7 +78,7 @@ function describeFrame(
     apiName: (isFrame && apiKey !== undefined ? getApi(apiKey)?.name : schema?.name) ?? null,
     version: version ?? null,
     headerVersion: hasHeader ? (headerVersion ?? null) : null,
-    confidence: found.sure ? 'certain' : 'could be',
+    confidence: found.sure && !found.isTextGuessed ? 'certain' : 'could be',
     ...(found.line !== undefined && { line: found.line }),
     ...(found.printed && { record: printedToJson(found.printed, showSecrets) }),
     hex: maskHex(bytes, secretsIn(layout)),

@@ -131,6 +131,8 @@ const NOTES: Record<PrintedNote, string | false> = {
     'The column before the value was read as the key, but it could be headers. Print both, with print.key=true and print.headers=true, to be sure.',
   'schema-ids':
     'The number after each value was taken for its schema id (print.schema.ids), which is a guess. The values are shown as the tool deserialized them.',
+  'joined-lines':
+    'A value was read from several lines, which is a guess: the later ones can be other output, such as an error message.',
   'header-names':
     'kafka-dump-log prints only the names of headers, so headers are not shown. Open the .log file to see them.',
 }

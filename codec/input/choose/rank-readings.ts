@@ -2,6 +2,7 @@
  * Chooses among the readers of bytes. Each proposes chunks, and their bytes decide (`proof.ts`): the first reader that
  * accepts the text wins, unless another proves what it does not. What the winner leaves is read again, in `read-all.ts`.
  */
+import { sumOf } from '../../bytes/lists.ts'
 import type { Range } from '../../bytes/range.ts'
 import { extentOf, type Item, keepOnly, overlap, sumLengths } from '../model/claims.ts'
 import { hasDumpShape } from '../dumps/dump-shape.ts'
@@ -13,7 +14,7 @@ import { withPayloads } from '../packets/strip.ts'
 import type { InputChunk, InputProblem, InputProblemCode } from '../model/parsed-input.ts'
 import { isProven, PROOF, type Proof, proofOf, ZERO_BYTES } from '../proof/proof.ts'
 import { prependSize } from './size-apart.ts'
-import type { SourceText } from '../model/source-text.ts'
+import { endsRow, type SourceText } from '../model/source-text.ts'
 import { beginWithRequest, hasRequestHeader } from '../proof/whole-frames.ts'
 
 /** A chunk, and where it is in the text. */
@@ -99,6 +100,8 @@ export function isSettled({ text }: SourceText, first: Reading | InputProblem): 
   const { form, chunks, skipped, capture } = first
   if (capture ?? (chunks.some(isStructured) || skipped.some(({ why }) => why === 'stream-header'))) return true
   if (chunks.length === 0) return text.length > MAX_MIXED_LENGTH || !ZERO_BYTES.test(text)
+  // Such a list can go on with the first word of the next line.
+  if (form === 'hex-list') return isWhollyProven(first)
   if (text.length > MAX_MIXED_LENGTH || chunks.length > MAX_PARTS) return chunks.some(hasItsStart)
   return (form === 'hex' && skipped.length === 0 && text.startsWith('00')) || chunks.every(hasItsStart)
 }
@@ -116,7 +119,8 @@ export function challenge(
   results: Iterable<ReaderResult>,
   skipsTypos: boolean,
 ): Reading | InputProblem {
-  if (source.text.length > MAX_MIXED_LENGTH) return challengeLong(first, results)
+  const isLong = source.text.length > MAX_MIXED_LENGTH || (isReading(first) && first.chunks.length > MAX_PARTS)
+  if (isLong) return challengeLong(first, results)
   const others = [...results].filter(isReading).filter(({ chunks }) => chunks.length <= MAX_PARTS)
   // Nothing is better than plain hex that is frames from its first digit to its last.
   const whole = others.find((other) => isAllHex(other) && isWhollyProven(other))
@@ -125,7 +129,7 @@ export function challenge(
   for (const other of others) {
     const parts = partsOf(other).filter((part) => !isInString(source, other, part))
     const better =
-      'problem' in first ? findBeyondProblem(parts, first, skipsTypos) : findBetterParts(parts, first, other)
+      'problem' in first ? findBeyondProblem(parts, first, skipsTypos) : findBetterParts(source, parts, first, other)
     const length = better.reduce(
       (sum, { chunk, proof }) => sum + chunk.bytes.length * (proof === PROOF.proven ? 2 : 1),
       0,
@@ -140,14 +144,19 @@ export function challenge(
 const isAllHex = ({ form, skipped, chunks }: Reading): boolean =>
   form === 'hex' && skipped.length === 0 && chunks.every(({ holes }) => holes.length === 0)
 
-/** A reading must be proven in every chunk, and be no smaller part of the text. */
+/** A reading must be proven in every chunk, and be no smaller part of the text, apart from words beside a list. */
 function challengeLong(first: Reading | InputProblem, others: Iterable<ReaderResult>): Reading | InputProblem {
   if ('problem' in first) return first
-  for (const other of others)
-    if (isReading(other) && isWhollyProven(other) && sumLengths(other.skipped) <= sumLengths(first.skipped))
-      return other
+  const isNoSmaller = (other: Reading): boolean =>
+    sumLengths(other.skipped) <= sumLengths(first.skipped) ||
+    (first.form === 'hex-list' &&
+      other.form === 'hex-in-text' &&
+      countBytes(first.chunks) - countBytes(other.chunks) <= MAX_WORD_BYTES * first.chunks.length)
+  for (const other of others) if (isReading(other) && isWhollyProven(other) && isNoSmaller(other)) return other
   return first
 }
+
+const countBytes = (chunks: readonly InputChunk[]): number => sumOf(chunks, ({ bytes }) => bytes.length)
 
 const partsOf = ({ chunks }: Reading): Part[] =>
   chunks.map((chunk) => ({ ...extentOf(chunk), chunk, proof: chunk.connection ? PROOF.proven : proofOf(chunk.bytes) }))
@@ -163,7 +172,7 @@ function findBeyondProblem(parts: readonly Part[], { offset, form }: InputProble
   return skipsTypos || form === 'decimal-list' || proven.some(explains) ? proven : []
 }
 
-function findBetterParts(parts: readonly Part[], first: Reading, { form }: Reading): Part[] {
+function findBetterParts(source: SourceText, parts: readonly Part[], first: Reading, { form }: Reading): Part[] {
   const own = partsOf(first)
   // A line of hex is valid base64 too, and so can be read together with the base64 beside it.
   const isHexInBase64 = form === 'hex-in-text' && first.form.startsWith('base64')
@@ -172,18 +181,27 @@ function findBetterParts(parts: readonly Part[], first: Reading, { form }: Readi
     const rivals = own.filter((one) => overlap(one, part))
     if (isHexInBase64 && part.proof === PROOF.proven && rivals.every(({ proof }) => proof < PROOF.firstFrame))
       return true
-    if (rivals.length > 0) return rivals.every((rival) => replaces(parts, rival, DUMP_FORMS.includes(first.form)))
+    if (rivals.length > 0)
+      return rivals.every((rival) => replaces(source, parts, rival, DUMP_FORMS.includes(first.form)))
     return part.proof > strongest && (part.proof === PROOF.proven || beginWithRequest(part.chunk.bytes))
   })
 }
 
+/** As in `db`, `feed` and `facade`. */
+const MAX_WORD_BYTES = 3
+
 /**
  * A piece of a broken frame can be proven by chance, as a row with the address 0x10 and 16 bytes is. So a reading replaces
- * another only if it proves all the text that the other read.
+ * another only if it proves all the text that the other read, apart from a word of a neighbouring line.
  */
-function replaces(parts: readonly Part[], rival: Part, isDump: boolean): boolean {
+function replaces(source: SourceText, parts: readonly Part[], rival: Part, isDump: boolean): boolean {
   const inside = parts.filter((one) => overlap(one, rival))
-  const isCovered = inside.some(({ start }) => start <= rival.start) && inside.some(({ end }) => end >= rival.end)
+  const lacksOnlyWord = rival.chunk.bytes.length - sumOf(inside, ({ chunk }) => chunk.bytes.length) <= MAX_WORD_BYTES
+  const isWordApart = (above: number, below: number): boolean =>
+    lacksOnlyWord && source.lineAt(above) < source.lineAt(below)
+  const isCovered =
+    inside.some(({ start }) => start <= rival.start || isWordApart(rival.start, start)) &&
+    inside.some(({ end }) => end >= rival.end || (!endsRow(source.text, rival.end) && isWordApart(end, rival.end)))
   const isWeak = rival.proof < (isDump ? PROOF.firstFrame : PROOF.proven)
   return isWeak && isCovered && inside.every((one) => one.proof === PROOF.proven)
 }

@@ -9,7 +9,7 @@ import { isLabelledAsId } from '../proof/not-bytes.ts'
 import { applyTextChanges, type ChangedText, type TextChange } from '../model/changed-text.ts'
 import { endsWithStar } from '../dumps/left-out.ts'
 import { base64Value } from '../model/base64-decoder.ts'
-import { endOfHex, isWordPart, skipSpace, type SourceText, trimEnd } from '../model/source-text.ts'
+import { endOfHex, endsRow, isWordPart, skipSpace, type SourceText, trimEnd } from '../model/source-text.ts'
 import { areFrames } from '../proof/whole-frames.ts'
 
 const changedBy =
@@ -149,8 +149,8 @@ function* wordsInLines(source: SourceText): Generator<TextChange> {
       if (isHex && MORE_GROUPS.test(text.slice(to, Math.min(to + 80, source.lineEnd(line + 1))))) break
       if (startsOtherBytes(text, from, to, isHex)) break
       if (!isHex && line === first && isOwnFrame(text, start, from, to)) break
-      // The next sentence can begin with a number.
-      if (STARTS_SENTENCE.test(text.slice(from, from + 80)) && isProvenWord(text, start, last, isHex)) break
+      // A whole frame ends with its line, although the next sentence can begin with digits.
+      if (!endsRow(text, to) && isProvenWord(text, start, last, isHex)) break
       breaks.push({ start: last, end: from, by: '' })
       last = to
       length += to - from
@@ -167,7 +167,6 @@ function* wordsInLines(source: SourceText): Generator<TextChange> {
 const MORE_GROUPS = /^(?:(?: +|:)(?:[\da-f]{2})+\b){2}/i
 /** A number or a letter that labels other bytes on its line, or the marker of their claim. */
 const LABEL_OF_BYTES = /^(?:[1-9]\d{0,6}|[A-Z])[^\w\n"'`=].{0,50}(?:0000|00 00|AAA|x00|0,? 0|\ufffc)/
-const STARTS_SENTENCE = /^[\w-]{4,}(?: +|[./:])\w/
 const ZERO_START = /^\s*(?:00|0[xb]0|AA|\[0|0[, ])/
 
 /** Whether the first word of a line labels or begins bytes of their own. `isHex` is of the word above it. */

@@ -3,8 +3,14 @@ import { extentOf } from '../model/claims.ts'
 import { LITERAL_FORMS } from '../proof/logged-values.ts'
 import { hasSmallIntegers, isText, looksSerialised } from '../proof/looks-random.ts'
 import type { InputChunk, InputForm } from '../model/parsed-input.ts'
-import { PROOF, proofOf } from '../proof/proof.ts'
-import { isLabelledAsBytes, isLabelledAsId, isLabelledAsValue, isReadable } from '../proof/not-bytes.ts'
+import { isProven, PROOF, proofOf } from '../proof/proof.ts'
+import {
+  isLabelledAsBytes,
+  isLabelledAsId,
+  isLabelledAsToken,
+  isLabelledAsValue,
+  isReadable,
+} from '../proof/not-bytes.ts'
 import { isStructured } from '../choose/rank-readings.ts'
 import { mayBeFrame } from '../choose/read-all.ts'
 import type { SourceText } from '../model/source-text.ts'
@@ -12,6 +18,9 @@ import { repeatsCorrelationId } from '../proof/whole-frames.ts'
 
 /** Forms that can have a frame on each line. */
 export const LINE_FORMS = /^(?:hex|hex-in-text|base64|base64url|escapes|node-buffer.*|.*-(?:list|literal|string))$/
+
+/** Forms in which tokens are written. */
+const WORD_FORMS = /^(?:hex-in-text|base64|base64url)$/
 
 /** Fewer bytes in a literal are a number, such as a key. */
 export const MIN_TOKEN_BYTES = 9
@@ -32,7 +41,11 @@ export function isStray(
   const proof = proofOf(bytes)
   if (proof >= PROOF.header || isLabelledAsValue(text, start)) return false
   if (form.startsWith('base64') && isInJwt(text, start)) return true
-  if (isText(bytes) && (form !== 'decimal-list' || isReadable(bytes))) return false
+  if (isText(bytes) && (form !== 'decimal-list' || isReadable(bytes))) {
+    // A token can be text too. Beside frames, a short log gives no value for such a word either.
+    const mayBeToken = isLabelledAsToken(text, start) || frames.some((frame) => isProven(frame.bytes))
+    return WORD_FORMS.test(form) && mayBeToken
+  }
   // An id or a histogram can begin with zeros, and then with about its length.
   const isBareList = form === 'decimal-list' && !isLabelledAsBytes(text, start) && !hasWord(bytes)
   if (isBareList || isLabelledAsId(text, start))

@@ -16,6 +16,7 @@ export type PrintedNote =
   | 'utf-8'
   | 'key-or-headers'
   | 'schema-ids'
+  | 'joined-lines'
   | 'header-names'
 
 /** A record as a tool printed it. What the tool left out is null. Numbers beyond 2^53 are bigint. */

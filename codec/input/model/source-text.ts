@@ -52,6 +52,14 @@ export function endOfHex(text: string, at: number, end: number): number {
   return at
 }
 
+const END_OF_ROW = /[ \t]*(?:[.,;]?[ \t]*$|["'`”’»“)\]<>*#]|\/\/)/my
+
+/** Whether only a closing mark or a comment follows on the line. Digits before anything else begin a sentence. */
+export function endsRow(text: string, at: number): boolean {
+  END_OF_ROW.lastIndex = at
+  return END_OF_ROW.test(text)
+}
+
 /** Line and column of an offset, from 1. */
 export interface TextPosition {
   readonly line: number

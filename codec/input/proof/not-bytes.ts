@@ -13,6 +13,7 @@ const BEFORE_NO_ID = '[vV]al|\\b(?:[sS]a|[pP]a|[lL]a|[dD]|[aA]?[vV]o|[gG]r|[hH]y
 const ID_LABEL = new RegExp(
   `(?:(?:\\b|_)(?:ids?|Ids?|IDs?|uuid|UUID|[tT]race|[sS]pan|[cC]ommit|[sS]ession|sha\\d*|SHA-?\\d*|md5|[hH]ash|[dD]igest|[cC]ontainer|[aA]ddr(?:ess)?|pc|sp|fp|nid|tid|[tT]hread|[rR]evision|[vV]ersion|[bB]uild|[pP]ort)|[a-z](?:Id|ID|(?<!${BEFORE_NO_ID})id)|\\w@|\\bat(?= 0x))${TO_VALUE}`,
 )
+const TOKEN_LABEL = new RegExp(`(?:token|session|cookie|ticket|bearer|credentials?)${TO_VALUE}`, 'i')
 const BYTES_LABEL = new RegExp(
   `(?:bytes?|hex|data|payload|value|key|frame|buf(?:fer)?|body|message|msg|record|packet|raw|request|response|reply|sen[dt]|sending|got|get|receiv\\w+|recv|read|wr[io]te|returns?)\\W{0,6}(?:\\w{1,8}\\W{1,3}){0,2}(?:0x)?$`,
   'i',
@@ -35,6 +36,9 @@ const COUNTED_LABEL = new RegExp(
 
 /** Whether the word before an offset says that an id, a hash or an address follows. */
 export const isLabelledAsId = (text: string, at: number): boolean => ID_LABEL.test(labelAt(text, at))
+
+/** The same for something that grants access. */
+export const isLabelledAsToken = (text: string, at: number): boolean => TOKEN_LABEL.test(labelAt(text, at))
 
 /** Whether one of the last words before an offset says that bytes follow. */
 export const isLabelledAsBytes = (text: string, at: number): boolean => BYTES_LABEL.test(labelAt(text, at))

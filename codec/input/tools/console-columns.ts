@@ -17,6 +17,8 @@ const EXPANDED_TAB = / {2,8}|(?<=NO_HEADERS) | (?=\\x00)/g
 const MAX_COLUMNS = 5
 
 export interface ConsoleRecord extends Range {
+  /** Whether its value has several lines, and no closed document shows that they belong together. */
+  readonly isJoined?: boolean
   readonly labels: readonly LiteralMember[]
   readonly separator: string
   /** What follows the labels. None with `print.value=false`. */
@@ -120,13 +122,24 @@ const areSchemaIds = (ids: readonly string[], values: readonly string[]): boolea
   values.every((value) => /^(?:["{]|null$)/.test(value)) &&
   2 * new Set(ids.filter((id) => id !== 'null')).size <= Math.max(2, ids.length)
 
-function toLiteral(text: string, { start, end, labels, fields }: ConsoleRecord, { names, note }: Columns): Literal {
+function toLiteral(
+  text: string,
+  { start, end, labels, fields, isJoined }: ConsoleRecord,
+  { names, note }: Columns,
+): Literal {
   if (fields.length < names.length) return createLeaf('object', start, end, true)
   const members = names.map((name, i): LiteralMember => {
     const field = i === names.length - 1 ? { start: fields[i]!.start, end } : fields[i]!
     return { name, value: name === 'headers' ? parseHeaders(text, field) : toPrintedPart(text, field.start, field.end) }
   })
-  return { kind: 'object', name: 'console', start, end, members: [...labels, ...members], note }
+  return {
+    kind: 'object',
+    name: 'console',
+    start,
+    end,
+    members: [...labels, ...members],
+    note: note ?? (isJoined ? 'joined-lines' : undefined),
+  }
 }
 
 /** `name:value,name:value`. Neither is quoted, so a comma separates only in front of a plausible name. */

@@ -184,7 +184,10 @@ function readRecords(source: SourceText, starts: readonly number[], mayNest = fa
     const start = source.lineStart(line)
     if (start < (records.at(-1)?.end ?? 0)) continue
     const nested = mayNest ? findDocumentEnd(source, source.text.indexOf('\t', start) + 1) : undefined
-    records.push(splitRecord(source.text, start, nested ?? findRecordEnd(source, line, starts[i + 1])))
+    const record = splitRecord(source.text, start, nested ?? findRecordEnd(source, line, starts[i + 1]))
+    const value = record.fields.at(-1)?.start ?? record.end
+    const isJoined = record.end > source.lineEnd(source.lineAt(value)) && findDocumentEnd(source, value) !== record.end
+    records.push(isJoined ? { ...record, isJoined } : record)
   }
   return records
 }

@@ -133,3 +133,14 @@ it('streams dumps whose headings only look like those of Wireshark’s views', a
   expect(found).toEqual(ids.map(request))
   expect(longest).toBeLessThanOrEqual(8000)
 })
+
+it.each(['base64', 'hex'] as const)(
+  'gives no value for text in %s beside frames, in a short log or a long one',
+  async (form) => {
+    const word = Buffer.from('user=alice;role=admin;login=1').toString(form)
+    for (const count of [20, 1200]) {
+      const lines = logOf(count, (i) => (i === 5 ? `sent ${request(i)}` : i === count - 5 && `refreshed with ${word}`))
+      expect((await scan(lines, 8000)).found).toEqual([request(5)])
+    }
+  },
+)

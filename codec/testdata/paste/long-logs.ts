@@ -29,6 +29,7 @@ export const STRAYS: Record<string, (i: number) => string> = {
   'a token': (i) => `refreshed with ${noise(i, 256).toString('base64')}`,
   'a token with a timestamp': (i) =>
     `refreshed with ${Buffer.concat([Buffer.of(0x80, 0, 0, 0, 0), noise(i, 68)]).toString('base64')}`,
+  'a token that is text': (i) => `session token ${Buffer.from(`user=alice;role=admin;login=${i}`).toString('base64')}`,
   'a token in a Buffer': (i) => `got ${LITERALS['a Buffer']!(noise(i, 32))}`,
   'a hash': (i) => `checked 00${noise(i, 31).toString('hex')}`,
   'a hash in a string': (i) => `key b'ff${noise(i, 31).toString('hex')}'`,

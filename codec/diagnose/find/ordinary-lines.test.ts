@@ -1,0 +1,95 @@
+/** Law: a line without a frame's bytes never changes a whole frame, and adds none. */
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { hexDecode, hexEncode } from '../../bytes/hex.ts'
+import { WRITERS } from '../../testdata/paste/writers.ts'
+import { runs } from '../../testdata/runs.ts'
+import { findFrames } from './find-frames.ts'
+
+const REQUEST = '00000028000c00040000000d000b62696c6c696e672d737663000862696c6c696e6700000003046d2d310000'
+const RESPONSE = '0000000c0000000d0000000000001b00'
+const PREFIX = '2025-10-09 08:53:20,123 DEBUG '
+
+const STARTS = ['db', 'DB', 'CA', 'EC', 'feed', 'be', 'f5', '10', '200', 'cafe', 'dead', 'facade', 'add', 'retry']
+const JOINTS = [' ', ': ', ' - ']
+const ENDS = [
+  'Connection refused',
+  'key loaded',
+  'disk 91% full',
+  'count: 10',
+  'status: 00',
+  'selected db',
+  'commit 3fa85f64',
+  'replicas [1, 2, 3] isr [1, 2]',
+  'order 0000012345 shipped',
+  'max.age.ms = 300000',
+]
+const LINE = fc
+  .tuple(fc.constantFrom(...STARTS), fc.constantFrom(...JOINTS), fc.constantFrom(...ENDS))
+  .map((parts) => parts.join(''))
+
+async function read(text: string) {
+  const found = []
+  for await (const frame of (await findFrames(text)).frames) found.push(frame)
+  return found
+}
+const readHex = async (text: string): Promise<string[]> => (await read(text)).map(({ bytes }) => hexEncode(bytes))
+
+describe.each(['hex', 'hex with spaces', 'hex with colons', 'xxd', 'Go', 'Python bytes', 'base64'])('%s', (form) => {
+  it.each([1, 3, 500])('keeps %i exchanges beside an ordinary line', { tags: 'slow' }, async (count) => {
+    const frames = Array.from({ length: count }, () => [REQUEST, RESPONSE]).flat()
+    const place = fc.oneof(fc.constantFrom(0, frames.length), fc.nat(frames.length))
+    const label = fc.constantFrom('', 'wire - ')
+    await fc.assert(
+      fc.asyncProperty(LINE, place, fc.constantFrom('', PREFIX), label, async (line, at, prefix, words) => {
+        const written = frames.map((hex) => (form === 'xxd' ? '' : words) + WRITERS[form]!(hexDecode(hex)!))
+        const text = written.toSpliced(at, 0, line).join('\n').replace(/^/gm, prefix)
+        expect(await readHex(text)).toEqual(frames)
+      }),
+      { numRuns: runs(count > 3 ? 16 : 400) },
+    )
+  })
+})
+
+describe('lines that no size joins', () => {
+  const BROKEN = '00 00 00 13 00 12 00 00 00 00 00 01 00 05 68 65 6c 6c 6f'
+  const isGuess = async (text: string): Promise<boolean> => (await read(text)).some((one) => one.isTextGuessed)
+
+  it.each([`${BROKEN}\n12:30:45`, `${BROKEN}\ncafe`, `${BROKEN.replaceAll(' ', '')}\n12:30:45`])(
+    'are a guess in two notations: %j',
+    async (text) => {
+      expect(await isGuess(text)).toBe(true)
+    },
+  )
+
+  it.each([`${BROKEN}\n0a`, BROKEN.replace(/(.{23}) /g, '$1\n'), BROKEN.replaceAll(' ', '').replace(/.{16}/g, '$&\n')])(
+    'are certain in uniform rows: %j',
+    async (text) => {
+      expect(await isGuess(text)).toBe(false)
+    },
+  )
+
+  it('keep an extra byte that is alone in the last row', async () => {
+    expect((await readHex(`${PREFIX}${REQUEST}\n${PREFIX}00`)).join('')).toBe(`${REQUEST}00`)
+  })
+})
+
+it('gives a value no side for the word "response" in the line above', async () => {
+  const text = [
+    `send ${REQUEST}`,
+    `recv ${RESPONSE}`,
+    'Got an error response',
+    'value=000000002aa4101668656c6c6f20776f726c64',
+  ]
+  const value = (await read(text.map((line) => PREFIX + line).join('\n'))).at(-1)!
+  expect([value.bytes.length, value.direction]).toEqual([19, undefined])
+})
+
+it.each([
+  ['world\norg.apache.kafka.common.errors.TimeoutException: Timeout of 60000ms expired', 'joined-lines'],
+  ['{\n  "id": 1\n}', undefined],
+  ['world', undefined],
+])('calls the console value %j a guess only if nothing closes its lines', async (value, note) => {
+  const found = await read(`Partition:0\tOffset:5\tk1\thello\nPartition:0\tOffset:6\tk2\t${value}\n`)
+  expect(found.map(({ printed }) => printed!.record.note)).toEqual([undefined, note])
+})
