@@ -75,7 +75,7 @@ const PROBLEMS: Record<InputProblemCode, (problem: InputProblem) => string> = {
   'not-this-form': ({ form }) =>
     `the text is not in the format "${form ?? ''}". Choose another input format, or automatic detection`,
   'log-line': () =>
-    'this is a log line of a Kafka client, but the message in it could not be parsed. Paste the whole line, including the request header, as the client printed it',
+    'this is a log line of a Kafka client, but the message in it could not be parsed. Only whole lines of the Java client and of kafka-python can be read, with their request header',
   'json-frame': ({ actual }) =>
     `${actual} is not a frame. Each needs "apiKey", "version", and either "dir" and "hex", or "side", "header" and a "body" that fits its schema. "wirescope encode" names the mistake`,
   'tls-key-log': () =>

@@ -73,6 +73,17 @@ function findAfterBroken(bytes: Uint8Array, lineStarts: readonly number[]): numb
   return cuts
 }
 
+/** The start of the last lines, if whole frames precede them and they are a value. */
+export function findValueBelow(
+  bytes: Uint8Array,
+  lineStarts: readonly number[],
+  isValue: (rest: Uint8Array) => boolean,
+): number[] {
+  if (areFrames(bytes)) return []
+  const end = skipWholeFrames(bytes, 0, new Set(lineStarts))
+  return end > 0 && isValue(bytes.subarray(end)) ? [end] : []
+}
+
 /** Follows the sizes from an offset, and returns the last end of a line that they lead to. */
 function skipWholeFrames(bytes: Uint8Array, from: number, boundaries: ReadonlySet<number>): number {
   let last = from

@@ -11,7 +11,7 @@ import type { InputChunk } from '../model/parsed-input.ts'
 import { MIN_FRAME_BYTES, resemblesFrame } from '../proof/proof.ts'
 import { isStructured, MAX_PARTS } from './rank-readings.ts'
 import type { SourceText } from '../model/source-text.ts'
-import { areFrames, hasRequestHeader } from '../proof/whole-frames.ts'
+import { areFrames } from '../proof/whole-frames.ts'
 
 /** A size in hex with spaces. Bytes that begin before or behind it are another attempt at the frame. */
 const SIZE_LENGTH = 12
@@ -70,17 +70,26 @@ function findTwins(messages: readonly InputChunk[], chunks: readonly InputChunk[
   for (const chunk of chunks.filter((one) => !isStructured(one) && areFrames(one.bytes)))
     for (let at = 0, length; at < chunk.bytes.length; at += length) {
       length = 4 + int32At(chunk.bytes, at)
-      const identity = identityAt(chunk.bytes, at + 4, hasRequestHeader(chunk.bytes, at + 4))
-      if (frames.get(identity)?.push({ chunk, length }) === undefined) frames.set(identity, [{ chunk, length }])
+      const twin = { chunk, length }
+      // A Produce response can begin like a request header, so only the message shows the side.
+      for (const isRequest of [true, false]) {
+        const identity = identityAt(chunk.bytes, at + 4, isRequest)
+        if (frames.get(identity)?.push(twin) === undefined) frames.set(identity, [twin])
+      }
     }
+  const taken = new Set<Twin>()
   const twins = new Map<InputChunk, Twin>()
   for (const message of messages) {
     const { bytes, holes, frame, logged } = message
     if (!logged || !frame) continue
     const waiting = frames.get(identityAt(bytes, holes[0]?.at === 0 ? 0 : 4, frame.side === 'request')) ?? []
-    const index = waiting.slice(0, MAX_PARTS).findIndex(({ length }) => holes.length > 0 || length === bytes.length)
+    while (taken.has(waiting[0]!)) waiting.shift()
+    const fits = (one: Twin): boolean => !taken.has(one) && (holes.length > 0 || one.length === bytes.length)
+    const index = waiting.slice(0, MAX_PARTS).findIndex(fits)
     const [twin] = index < 0 ? [] : waiting.splice(index, 1)
-    if (twin) twins.set(message, twin)
+    if (!twin) continue
+    twins.set(message, twin)
+    taken.add(twin)
   }
   return twins
 }

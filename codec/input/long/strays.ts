@@ -123,6 +123,9 @@ export function listLines(source: SourceText, ranges: readonly Range[]): number[
   return lines
 }
 
+/** Such as `NOT_LEADER_OR_FOLLOWER`. It is valid base64, but does not look random to a reader. */
+const ERROR_NAME = /^(?:[A-Z]+(?:_[A-Z]+)+|(?:[A-Z][a-z]+)+Exception)$/
+
 /** Adds the candidates that no other reader has claimed. A secret is none, because no text gives its bytes. */
 function withStrays(source: SourceText, input: Parsed, candidates: readonly Range[]): Parsed {
   if (candidates.length === 0) return input
@@ -139,7 +142,10 @@ function withStrays(source: SourceText, input: Parsed, candidates: readonly Rang
     }
     return firstSecret < end
   }
-  const strays = candidates.filter((range) => !claimIn({ ...range, end: range.start + 1 }) && !isSecret(range))
+  const isName = ({ start, end }: Range): boolean => ERROR_NAME.test(source.text.slice(start, end))
+  const strays = candidates.filter(
+    (range) => !claimIn({ ...range, end: range.start + 1 }) && !isName(range) && !isSecret(range),
+  )
   if (strays.length === 0) return input
   if (!isInputProblem(input)) return { ...input, strays, skipped: maskStrays(source, input.skipped, strays) }
   const isQuoted = overlap(strays[0]!, { start: input.offset, end: input.offset + input.token.length })
