@@ -106,7 +106,7 @@ export async function readCommandConfig(file: string, sources: TransportSources,
 function readSasl(properties: Properties): CommandConfig {
   const entry = properties.get('sasl.jaas.config')
   const jaas = parseJaasOptions(entry ?? '')
-  if (jaas.get('tokenauth') === 'true')
+  if (jaas.get('tokenauth')?.toLowerCase() === 'true')
     throw new UsageError('logins with a delegation token (tokenauth) are not supported')
   if (
     entry !== undefined &&
@@ -122,7 +122,7 @@ function readSasl(properties: Properties): CommandConfig {
   }
 }
 
-const JAAS_OPTION = /(?<![\w.])([\w.]+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s;"']+))/g
+const JAAS_OPTION = /(?<![\w.])(["']?)([\w.]+)\1\s*=\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s;"']+))/g
 /** A quoted string, or else a comment. StreamTokenizer starts one at a single slash too; inside a word we keep that slash. */
 const JAAS_COMMENT = /("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')|\/\*[^]*?(?:\*\/|$)|(?:\/\/|(?<![^\s;"'])\/).*/g
 const JAAS_ESCAPES: Readonly<Record<string, string>> = {
@@ -143,7 +143,7 @@ function parseJaasOptions(entry: string): Map<string, string> {
     )
   const options = entry.replace(JAAS_COMMENT, (_, quoted?: string) => quoted ?? ' ')
   return new Map(
-    Array.from(options.matchAll(JAAS_OPTION), ([, name, double, single, bare]) => [
+    Array.from(options.matchAll(JAAS_OPTION), ([, , name, double, single, bare]) => [
       name!,
       bare ?? unescape(double ?? single!),
     ]),

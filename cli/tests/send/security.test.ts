@@ -95,6 +95,7 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
     ['password=new/* password=old */;', 'new'],
     ['password="a/*b*/c//d";', 'a/*b*/c//d'],
     ['password=a/b;', 'a/b'],
+    [`"password"="new" /* 'password'='old' */;`, 'new'],
   ])('skips the comments of %s', async (options, expected) => {
     const { credentials } = await read(`sasl.mechanism=PLAIN\nsasl.jaas.config=M required username="app" ${options}`)
     expect(credentials).toMatchObject({ username: 'app', password: expected })
@@ -135,6 +136,8 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
     ['ssl.keystore.location=store', 'ssl.key.password is missing or wrong'],
     ['sasl.mechanism=OAUTHBEARER', 'OAUTHBEARER is not supported'],
     ['sasl.mechanism=PLAIN\nsasl.username=app', 'password is missing'],
+    ['sasl.jaas.config=M required tokenauth="TRUE";', 'delegation token'],
+    [`sasl.jaas.config=M required 'tokenauth'=true;`, 'delegation token'],
     ['security.protocol=TLS', 'is not one of'],
     ['security.protocol="SSL"', 'security.protocol must be only a name'],
     ['sasl.mechanism=PLAIN # comment', 'sasl.mechanism must be only a name'],
