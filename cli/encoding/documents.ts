@@ -68,7 +68,10 @@ export async function* readJsonDocuments(text: AsyncIterable<string>): AsyncGene
     const values = parseValues(section)
     return values && { values, skippedLines: 0, damagedLines }
   }
-  for await (const { values, log, ...lines } of readSections(text, parse, SECTION_LENGTH)) {
+  const { head, texts } = await peekText(text)
+  // No section can end inside one JSON text, and seeking such an end takes longer than parsing it.
+  const isOneText = INDENTED_JSON.test(head) && !head.includes('"requestHeader"')
+  for await (const { values, log, ...lines } of readSections(texts, parse, isOneText ? Infinity : SECTION_LENGTH)) {
     const documents = values.flatMap((one) => framesIn(one, listed))
     for (const entry of log?.documents ?? [])
       for (const frame of await encodeLogEntry(entry)) documents.push({ kind: 'logged', ...frame })
@@ -76,8 +79,22 @@ export async function* readJsonDocuments(text: AsyncIterable<string>): AsyncGene
   }
 }
 
+const INDENTED_JSON = /^\s*[{[][ \t]*\r?\n/
+
+async function peekText(text: AsyncIterable<string>): Promise<{ head: string; texts: AsyncIterable<string> }> {
+  const rest = text[Symbol.asyncIterator]()
+  const first = await rest.next()
+  const head = first.done ? '' : first.value
+  async function* texts(): AsyncGenerator<string> {
+    yield head
+    yield* { [Symbol.asyncIterator]: () => rest }
+  }
+  return { head, texts: texts() }
+}
+
 /** Parses a section as JSON Lines or as one JSON text. Undefined if it is only the start of such a text. */
 function parseValues({ source, line, isLast }: TextSection): unknown[] | undefined {
+  if (line === 0 && INDENTED_JSON.test(source.text)) return isLast ? [parseExactJson(source.text)] : undefined
   const lines = Array.from({ length: source.lineCount }, (_, i) => source.line(i).trim())
   const [first = '', second = ''] = lines.filter((text) => text !== '')
   if (line > 0 || (first.startsWith('{') && first.endsWith('}') && second.startsWith('{')))
