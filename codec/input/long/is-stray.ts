@@ -42,8 +42,9 @@ export function isStray(
   if (proof >= PROOF.header || isLabelledAsValue(text, start)) return false
   if (form.startsWith('base64') && isInJwt(text, start)) return true
   if (isText(bytes) && (form !== 'decimal-list' || isReadable(bytes))) {
-    // A token can be text too. Beside frames, a short log gives no value for such a word either.
-    const mayBeToken = isLabelledAsToken(text, start) || frames.some((frame) => isProven(frame.bytes))
+    // A token can be text too. Beside frames in another form, a short log gives no value for such a word either.
+    const mayBeToken =
+      isLabelledAsToken(text, start) || frames.some((frame) => frame.form !== form && isProven(frame.bytes))
     return WORD_FORMS.test(form) && mayBeToken
   }
   // An id or a histogram can begin with zeros, and then with about its length.

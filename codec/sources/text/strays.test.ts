@@ -134,13 +134,16 @@ it('streams dumps whose headings only look like those of Wireshark’s views', a
   expect(longest).toBeLessThanOrEqual(8000)
 })
 
-it.each(['base64', 'hex'] as const)(
-  'gives no value for text in %s beside frames, in a short log or a long one',
-  async (form) => {
-    const word = Buffer.from('user=alice;role=admin;login=1').toString(form)
-    for (const count of [20, 1200]) {
-      const lines = logOf(count, (i) => (i === 5 ? `sent ${request(i)}` : i === count - 5 && `refreshed with ${word}`))
-      expect((await scan(lines, 8000)).found).toEqual([request(5)])
-    }
-  },
-)
+it.each([20, 1200])('gives no value for text in base64 beside frames in hex, in a log of %i lines', async (count) => {
+  const word = Buffer.from('user=alice;role=admin;login=1').toString('base64')
+  const lines = logOf(count, (i) => (i === 5 ? `sent ${request(i)}` : i === count - 5 && `refreshed with ${word}`))
+  expect((await scan(lines, 8000)).found).toEqual([request(5)])
+})
+
+it('counts the name of an error as no stray', async () => {
+  const lines = logOf(1200, (i) => (i === 5 ? `sent ${request(i)}` : i === 900 && 'got NOT_LEADER_OR_FOLLOWER'))
+  const content = await openContent(inChunks(Buffer.from(lines.join('\n')), 1000))
+  const strays = []
+  for await (const section of findFramesInFile(content, {}, 8000)) strays.push(section.strays)
+  expect(new Set(strays)).toEqual(new Set([undefined]))
+})
