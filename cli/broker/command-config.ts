@@ -1,5 +1,6 @@
 /** Reads the security settings of `--command-config`: the properties of Kafka's Java client or of librdkafka. */
 import { parseLines } from 'dot-properties'
+import { describeInvalidUtf8 } from '../../codec/index.ts'
 import { readSettingsFile } from '../input/open-file.ts'
 import type { Io } from '../process/io.ts'
 import type { TlsOptions } from './broker-link.ts'
@@ -23,6 +24,7 @@ const LIBRDKAFKA_ONLY =
 /** `${provider:[path:]key}` (KIP-421). */
 const PROVIDER_VARIABLE = /\$\{[\w.-]+:[^${}]*\}/
 const SECURITY_KEY = /^(?:ssl|sasl|security|enable\.ssl)\.[a-z.]+$/
+const JAAS_KEY = 'sasl.jaas.config'
 const PROTOCOL_KEY = 'security.protocol'
 
 /** The properties that can hold each part, inline or as the name of a file. */
@@ -46,7 +48,10 @@ class Properties {
   readonly misspeltProtocol: readonly [key: string, value: string] | undefined
   readonly #values: ReadonlyMap<string, string>
 
+  readonly #text: string
+
   constructor(text: string) {
+    this.#text = text
     // librdkafka's files have no escapes: a backslash in a password is itself.
     const isLiteral = LIBRDKAFKA_ONLY.test(text) && !JAVA_ONLY.test(text)
     const lines = parseLines(isLiteral ? text.replaceAll('\\', '\\\\') : text)
@@ -64,7 +69,17 @@ class Properties {
       throw new UsageError(
         `${key} uses a config provider, which is not supported. Write the value itself, or remove the property and use the options or WIRESCOPE_SASL_ variables`,
       )
+    const used = key === JAAS_KEY ? withoutJaasComments(value ?? '') : value
+    if (used?.includes('\ufffd'))
+      throw new UsageError(`${key}: ${describeInvalidUtf8(this.#findReplacedLine(key)).slice(0, -1)}`)
     return value
+  }
+
+  /** The first line of a property that has U+FFFD, from 1. The last of several with one key counts. */
+  #findReplacedLine(key: string): number {
+    const lines = this.#text.split('\n')
+    const first = lines.findLastIndex((line) => line.trimStart().split(/[\s=:]/, 1)[0] === key)
+    return lines.findIndex((line, i) => i >= first && line.includes('\ufffd')) + 1
   }
 
   /** For a property whose value is one word, such as SASL_SSL. */
@@ -104,7 +119,7 @@ export async function readCommandConfig(file: string, sources: TransportSources,
 }
 
 function readSasl(properties: Properties): CommandConfig {
-  const entry = properties.get('sasl.jaas.config')
+  const entry = properties.get(JAAS_KEY)
   const jaas = parseJaasOptions(entry ?? '')
   if (jaas.get('tokenauth')?.toLowerCase() === 'true')
     throw new UsageError('logins with a delegation token (tokenauth) are not supported')
@@ -135,13 +150,16 @@ const JAAS_ESCAPES: Readonly<Record<string, string>> = {
   v: '\v',
 }
 
+const withoutJaasComments = (entry: string): string =>
+  entry.replace(JAAS_COMMENT, (_, quoted?: string) => quoted ?? ' ')
+
 /** Kafka reads these with Java's StreamTokenizer, which unescapes quoted strings a second time. */
 function parseJaasOptions(entry: string): Map<string, string> {
   const unescape = (text: string): string =>
     text.replace(/\\([0-3][0-7]{2}|[0-7]{1,2}|.)/g, (_, code: string) =>
       /[0-7]/.test(code) ? String.fromCharCode(parseInt(code, 8)) : (JAAS_ESCAPES[code] ?? code),
     )
-  const options = entry.replace(JAAS_COMMENT, (_, quoted?: string) => quoted ?? ' ')
+  const options = withoutJaasComments(entry)
   return new Map(
     Array.from(options.matchAll(JAAS_OPTION), ([, , name, double, single, bare]) => [
       name!,

@@ -2,6 +2,7 @@
 import {
   BYTE_FORMS,
   bytesToText,
+  describeReplaced,
   formatDamagedLine,
   InputError,
   LITERAL_LANGUAGES,
@@ -16,7 +17,7 @@ import { whileOutputIsOpen } from '../process/closed-output.ts'
 import { noteCoverage } from '../input/coverage.ts'
 import type { Io } from '../process/io.ts'
 import { ProgressLine } from '../process/progress.ts'
-import { readJsonDocuments } from '../encoding/documents.ts'
+import { readJsonDocuments, Utf8Check } from '../encoding/documents.ts'
 import type { Encoded } from '../encoding/encode-document.ts'
 import { LAYOUTS } from '../encoding/encode-document.ts'
 import { readEncodeOptions } from '../encoding/encode-options.ts'
@@ -79,7 +80,8 @@ async function encode(args: Arguments, io: Io): Promise<number> {
   const options = readEncodeOptions(args)
   const encoder = new FrameEncoder(options, io.note)
   const progress = new ProgressLine(io)
-  const input = await openInput(file, io, progress)
+  const utf8 = new Utf8Check()
+  const input = await openInput(file, io, progress, false, utf8.onInvalid)
   if (!input.text)
     throw new InputError('The input is binary data, not JSON. "wirescope decode" and "wirescope frames" read it.')
   let count = 0
@@ -87,7 +89,7 @@ async function encode(args: Arguments, io: Io): Promise<number> {
   let damaged = 0
   const { text } = input
   await whileOutputIsOpen(async () => {
-    for await (const { documents, skippedLines, damagedLines } of readJsonDocuments(text)) {
+    for await (const { documents, skippedLines, damagedLines } of readJsonDocuments(text, utf8)) {
       for (const line of damagedLines) io.note(formatDamagedLine(line))
       damaged += damagedLines.length
       skipped += skippedLines
@@ -105,6 +107,7 @@ async function encode(args: Arguments, io: Io): Promise<number> {
       }
     }
   })
+  if (utf8.line !== undefined) io.note(describeReplaced(utf8.line))
   if (count === 0 && options.side) io.note(`The input has no ${options.side}.`)
   noteCoverage(io, undefined, { 'text-line': skipped })
   return input.isDamaged() || damaged > 0 ? EXIT.broken : EXIT.decoded

@@ -2,6 +2,8 @@
 import type { LoggedFrame, ParsedInput, TextSection, Side } from '../../codec/index.ts'
 import {
   countSkippedLines,
+  describeInvalidUtf8,
+  InputError,
   encodeLogEntry,
   isInputProblem,
   parseExactJson,
@@ -50,8 +52,31 @@ export interface DocumentSection {
   readonly damagedLines: readonly number[]
 }
 
-/** One JSON text, or one on each line. Throws EncodeError if the text is not JSON. */
-export async function* readJsonDocuments(text: AsyncIterable<string>): AsyncGenerator<DocumentSection> {
+/** Refuses to make bytes of characters that were not UTF-8, and so are unknown. */
+export class Utf8Check {
+  /** The first line that was not UTF-8. */
+  line: number | undefined
+
+  readonly onInvalid = (line: number): void => {
+    this.line = line
+  }
+
+  /** Throws InputError if a line was invalid. */
+  refuseInvalid(): void {
+    if (this.line !== undefined) throw new InputError(describeInvalidUtf8(this.line))
+  }
+
+  /** For a frame from a log, whose other lines can have any characters. */
+  checkLogged(bytes: Uint8Array): void {
+    if (this.line !== undefined && Buffer.from(bytes).includes('\ufffd')) this.refuseInvalid()
+  }
+}
+
+/** One JSON text, or one on each line. Throws EncodeError if the text is not JSON, and InputError if it is not UTF-8. */
+export async function* readJsonDocuments(
+  text: AsyncIterable<string>,
+  utf8?: Utf8Check,
+): AsyncGenerator<DocumentSection> {
   let isLog = false
   const listed = new ListedFrames()
   const parse = (
@@ -65,6 +90,7 @@ export async function* readJsonDocuments(text: AsyncIterable<string>): AsyncGene
       const skippedLines = Math.max(0, countSkippedLines(section.source, log) - damagedLines.length)
       return { values: [], ...(!isInputProblem(log) && { log }), skippedLines, damagedLines }
     }
+    utf8?.refuseInvalid()
     const values = parseValues(section)
     return values && { values, skippedLines: 0, damagedLines }
   }
@@ -74,7 +100,10 @@ export async function* readJsonDocuments(text: AsyncIterable<string>): AsyncGene
   for await (const { values, log, ...lines } of readSections(texts, parse, isOneText ? Infinity : SECTION_LENGTH)) {
     const documents = values.flatMap((one) => framesIn(one, listed))
     for (const entry of log?.documents ?? [])
-      for (const frame of await encodeLogEntry(entry)) documents.push({ kind: 'logged', ...frame })
+      for (const frame of await encodeLogEntry(entry)) {
+        utf8?.checkLogged(frame.bytes)
+        documents.push({ kind: 'logged', ...frame })
+      }
     yield { documents, ...lines }
   }
 }

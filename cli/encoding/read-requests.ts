@@ -19,7 +19,7 @@ import {
 import { fileArgument, findApi, textOption } from '../process/arguments.ts'
 import { type Arguments, UsageError } from '../process/command.ts'
 import { formOptions, readFrames } from '../decoding/read-frames.ts'
-import { type BodyDocument, readJsonDocuments } from './documents.ts'
+import { type BodyDocument, readJsonDocuments, Utf8Check } from './documents.ts'
 import { describeUnread } from './frame-encoder.ts'
 import { parseFrameHex } from './listed-frames.ts'
 import { encodeDocument, type EncodeOptions } from './encode-document.ts'
@@ -63,17 +63,20 @@ export async function readRequests(args: Arguments, io: Io): Promise<InputReques
   progress.clear()
   if (input.isDamaged()) throw new InputError('Nothing was sent, because the file is damaged.')
 
-  const text = form === undefined ? textInBytes(bytes) : undefined
+  const utf8 = new Utf8Check()
+  const decoded = form === 'binary' ? undefined : textInBytes(bytes, false, utf8.onInvalid)
+  const text = form === undefined ? decoded : undefined
   if (text !== undefined) await checkListedFrames(text, io)
   const frames =
     text !== undefined && hasBodies(text, options)
-      ? encodeBodies(text, options, io)
+      ? encodeBodies(text, options, io, utf8)
       : findRequests(bytes, inputs, args, options, io)
   const requests: InputRequest[] = []
   let responses = 0
   for await (const frame of frames)
     if (frame === 'response') responses++
     else addRequest(requests, frame)
+  for (const request of requests) utf8.checkLogged(request.bytes)
   if (responses > 0) io.note(`Skipped ${formatQuantity(responses, 'response')} in the input.`)
   if (requests.length === 0)
     throw new InputError('The input has no request. If its bytes only look like a response, add --side request.')
@@ -149,8 +152,8 @@ function asRecorded(bytes: Uint8Array, { api, version, clientId, correlationId }
   return bytes
 }
 
-async function* encodeBodies(text: string, options: EncodeOptions, io: Io): AsyncGenerator<Frame> {
-  for await (const { documents } of readJsonDocuments(Readable.from([text])))
+async function* encodeBodies(text: string, options: EncodeOptions, io: Io, utf8: Utf8Check): AsyncGenerator<Frame> {
+  for await (const { documents } of readJsonDocuments(Readable.from([text]), utf8))
     for (const document of documents) {
       if (document.side === 'response') yield 'response'
       else if (document.kind === 'body') yield { bytes: encodeRequest(document, options, io) }

@@ -23,8 +23,6 @@ const SAVED: Record<string, string | Uint8Array> = {
   'BOM and CRLF, concatenated': LINES.replace(/(.+)\n/g, '\ufeff$1\r\n'),
   'UTF-16LE': utf16(`\ufeff${LINES}`),
   'UTF-16BE': utf16(`\ufeff${LINES}`).swap16(),
-  'UTF-16 without BOM': utf16(LINES),
-  'Windows-1252': WINDOWS_1252,
   'padded gzip members': Buffer.concat([gzipSync(LINES.slice(0, 50)), gzipSync(LINES.slice(50)), Buffer.alloc(9)]),
   'UTF-16 in zstd': zstdCompress(utf16(`\ufeff${LINES}`)),
   'a JSON array': JSON.stringify(FRAMES),
@@ -37,13 +35,15 @@ describe.each(['encode', 'decode -f jsonl', 'frames -f jsonl'])('%s', (command) 
   it.each(Object.entries(SAVED))('reads %s', async (_, input) => {
     const { status, out, notes } = await runWith(args, input)
     expect(out.replaceAll(' ', '').match(/00000016002f\w+/g)).toEqual([hexOf(1), hexOf(2)])
-    expect(notes).toMatch(input === WINDOWS_1252 ? /read as Windows-1252/ : /^$/)
+    expect(notes).toBe('')
     expect(status).toBe(0)
   })
 
   it.each([
     ['zip', '504b030414000000'],
     ['xz', 'fd377a585a000004'],
+    ['UTF-16', utf16(LINES).toString('hex')],
+    ['UTF-16', utf16(LINES).swap16().toString('hex')],
     ['UTF-32', 'fffe00007b000000'],
   ])('names %s', async (name, hex) => {
     const { status, out, notes } = await runWith(args, Buffer.from(hex, 'hex'))
@@ -87,4 +87,27 @@ it.each(['decode', 'frames', 'picture'])('%s names a private key and prints none
   const { out, notes, status } = await runWith([command], `Bag Attributes\n${TEST_KEY}\n`.replaceAll('\n', '\r\n'))
   expect([status, out]).toEqual([1, ''])
   expect(notes).toContain('this is a private key')
+})
+
+describe('text that is not UTF-8', () => {
+  it('is refused as JSON by encode', async () => {
+    const { status, out, notes } = await runWith(['encode'], Buffer.concat([Buffer.from('\n'), WINDOWS_1252]))
+    expect([status, out]).toEqual([1, ''])
+    expect(notes).toContain('Line 2 is not valid UTF-8. Save the file as UTF-8.')
+  })
+
+  it.each([1, 3, 500])('gives the same frames and one note for %i such lines of a log', async (count) => {
+    const log = `10:15:10 INFO sent ${hexOf(1)}\n${'10:15:11 INFO café is open\n'.repeat(count)}`
+    const { out, notes } = await runWith(['frames', '-f', 'jsonl'], Buffer.from(log, 'latin1'))
+    expect(out).toBe((await runWith(['frames', '-f', 'jsonl'], log)).out)
+    expect(notes.match(/Line \d+ is not valid UTF-8/g)).toEqual(['Line 2 is not valid UTF-8'])
+  })
+
+  it('is encoded as a request log if only another line has such a letter', async () => {
+    const { status, out } = await runWith(
+      ['encode'],
+      Buffer.concat([Buffer.from('café\n', 'latin1'), Buffer.from(LOG)]),
+    )
+    expect([status, out]).toEqual([0, (await runWith(['encode'], LOG)).out])
+  })
 })

@@ -1,6 +1,7 @@
 /** Connects the codec's file reader to files and standard input. */
 import {
   decompressFile,
+  describeUnsupported,
   InputError,
   openContent,
   plainBytes,
@@ -19,12 +20,13 @@ export interface Input extends FileContent {
   readonly isDamaged: () => boolean
 }
 
-/** Opens a file, standard input, or bytes that were read already. With `isRaw`, the bytes are neither decompressed nor taken for text. Throws InputError and UsageError. */
+/** Opens a file, standard input, or bytes that were read already. With `isRaw`, the bytes are neither decompressed nor taken for text. `onInvalid` replaces the note on a line that is not UTF-8. Throws InputError and UsageError. */
 export async function openInput(
   file: string | Uint8Array | undefined,
   io: Io,
   progress: ProgressLine,
   isRaw = false,
+  onInvalid?: (line: number) => void,
 ): Promise<Input> {
   let isDamaged = false
   const note = (text: string): void => {
@@ -43,7 +45,7 @@ export async function openInput(
     isDamaged = true
     note(text)
   })
-  return { ...(await openContent(chunks, note)), isDamaged: () => isDamaged }
+  return { ...(await openContent(chunks, note, { onInvalid })), isDamaged: () => isDamaged }
 }
 
 const MAX_SETTINGS_BYTES = 4 << 20
@@ -65,8 +67,10 @@ export async function readAtMost(
   return readAllBytes(limited())
 }
 
-/** The text of a small file, such as properties or PEM, in any encoding. Undefined if it is binary. */
+/** The text of a small file, such as properties or PEM, with U+FFFD for invalid UTF-8. Undefined if it is binary. Throws InputError. */
 export async function readSettingsFile(file: string, io: Io): Promise<string | undefined> {
   const bytes = await readAtMost(io.chunks(file), MAX_SETTINGS_BYTES, file)
+  const refusal = describeUnsupported(bytes)
+  if (refusal !== undefined) throw new InputError(`${file}: ${refusal}`)
   return bytes.length === 0 ? '' : textInBytes(bytes)?.replace(/\r\n?/g, '\n')
 }

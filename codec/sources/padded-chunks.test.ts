@@ -13,7 +13,9 @@ const pad = (before: number, content: string | Buffer, after = 0) =>
 
 async function read(bytes: Uint8Array, chunkSize = 4096) {
   const result = { text: '', zeros: 0 }
-  const { text } = await openContent(chunksOf(bytes, chunkSize), undefined, (count) => (result.zeros += count))
+  const { text } = await openContent(chunksOf(bytes, chunkSize), undefined, {
+    onZeros: (count) => (result.zeros += count),
+  })
   for await (const part of text ?? []) result.text += part
   return text && result
 }
@@ -50,7 +52,7 @@ it.each([
 })
 
 it('keeps the zeros of UTF-16, and those inside a text', async () => {
-  expect(await read(pad(0, Buffer.from(LINE, 'utf16le')))).toEqual({ text: LINE, zeros: 0 })
+  expect(await read(pad(0, Buffer.from(`\ufeff${LINE}`, 'utf16le')))).toEqual({ text: LINE, zeros: 0 })
   const text = `${LINE.repeat(2000)}${'\0'.repeat(9000)}${LINE}`
   expect(await read(pad(0, text))).toEqual({ text, zeros: 0 })
 })

@@ -92,6 +92,10 @@ const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
   [/^425a683.314159265359/, 'compressed with bzip2. Decompress it first'],
   [/^04224d18/, 'compressed with lz4. Decompress it first'],
   [/^(?:1f8b08|28b52ffd)/, 'still compressed with gzip or zstd. Decompress it first'],
+  [
+    /^(?:(?:0[9ad]|[2-7c-f].)00){8}|^(?:00(?:0[9ad]|[2-7].)){8}/,
+    'UTF-16 text without a byte order mark. Save it as UTF-8',
+  ],
   [/^(?:fffe0000..000000|0000feff(?:000000(?!00)..){3})/, 'UTF-32 text. Save it as UTF-8'],
 ]
 
@@ -110,14 +114,30 @@ export interface FileContent {
   readonly text: AsyncIterable<string> | undefined
 }
 
+/** The refusal where text becomes data. */
+export const describeInvalidUtf8 = (line: number): string =>
+  `Line ${String(line)} is not valid UTF-8. Save the file as UTF-8.`
+
+/** The note where such text is only read. */
+export const describeReplaced = (line: number): string =>
+  `Line ${String(line)} is not valid UTF-8, so some characters are unknown. The bytes of a logged message or value with such a character are not exact. Save the file as UTF-8.`
+
+interface ContentListeners {
+  readonly onZeros?: (count: number) => void
+  readonly onInvalid?: ((line: number) => void) | undefined
+}
+
 /**
- * Opens decompressed bytes. `onNote` reports a guessed encoding, and by default also the zeros around a text. Throws
- * InputError.
+ * Opens decompressed bytes. By default, `onNote` reports the zeros around a text and its first line that is not UTF-8.
+ * Throws InputError.
  */
 export async function openContent(
   input: Chunks,
   onNote?: (note: string) => void,
-  onZeros = (count: number): void => onNote?.(formatSkipped({ 'zero-bytes': count })!),
+  {
+    onZeros = (count) => onNote?.(formatSkipped({ 'zero-bytes': count })!),
+    onInvalid = (line) => onNote?.(describeReplaced(line)),
+  }: ContentListeners = {},
 ): Promise<FileContent> {
   const start = await peekText(input)
   const refusal = describeUnsupported(start.head)
@@ -130,7 +150,7 @@ export async function openContent(
     let skipped = zeros
     // In UTF-16 and in the console consumer's raw values, zeros are content.
     const content = as === 'utf-8' ? dropTrailingZeros(chunks, (count) => (skipped += count)) : chunks
-    yield* decodeChunks(content, new ChunkDecoder(as, onNote))
+    yield* decodeChunks(content, new ChunkDecoder(as, onInvalid))
     if (skipped > 0) onZeros(skipped)
   }
   return { head: firstBytes, chunks: prependZeros(zeros, chunks), text: encoding && readText(encoding) }

@@ -74,12 +74,17 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
     ['Java', java],
     ['CRLF and a BOM', `\ufeff${java.replaceAll('\n', '\r\n')}`],
     ['UTF-16', Buffer.from(`\ufeff${java}`, 'utf16le')],
-    ['Latin-1', Buffer.from(java, 'latin1')],
+    ['a comment in Latin-1', Buffer.concat([Buffer.from('# é\nclient.rack=é\n', 'latin1'), Buffer.from(java)])],
     [
       'librdkafka',
       `security.protocol=sasl_plaintext\nsasl.mechanisms=SCRAM-SHA-512\nsasl.username=app\nsasl.password=${password}`,
     ],
   ])('reads %s', async (_, config) => expect(await read(config)).toMatchObject({ credentials, tls: undefined }))
+
+  it('refuses a password that is not UTF-8, and UTF-16 without a mark', async () => {
+    await expect(read(Buffer.from(java, 'latin1'))).rejects.toThrow('Line 6 is not valid UTF-8. Save the file as UTF-8')
+    await expect(read(Buffer.from(java, 'utf16le'))).rejects.toThrow('UTF-16 text without a byte order mark')
+  })
 
   it('takes a password that looks like a variable literally without config.providers', async () => {
     const { credentials } = await read('sasl.mechanism=PLAIN\nsasl.username=app\nsasl.password=${a:b}')

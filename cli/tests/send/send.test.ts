@@ -45,6 +45,12 @@ describe('the input', () => {
     expect(out).toMatch(/^DescribeGroups response v5, correlation id 5/)
   })
 
+  it('is not sent if its JSON is not UTF-8', async () => {
+    const { status, notes } = await send(Buffer.from('{\n"groups": ["café"]}', 'latin1'), HEADER)
+    expect([status, broker.received]).toEqual([1, []])
+    expect(notes).toContain('Line 2 is not valid UTF-8')
+  })
+
   it('is not sent if an option or an edit contradicts its recorded bytes', async () => {
     const edited = (await convert('frames -f jsonl', REQUEST)).replace('"version":5', '"version":4')
     const outcomes = [await send(REQUEST, '--version 4'), await send(REQUEST, '--api Metadata'), await send(edited)]

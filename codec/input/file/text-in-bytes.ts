@@ -1,7 +1,7 @@
 /** Distinguishes text from binary data, detects its encoding and decodes it. */
 import { concat } from '../../bytes/byte-arrays.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
-import { hasOemSigns, WINDOWS_1252 } from '../printed/code-pages.ts'
+import { hasOemSigns } from '../printed/code-pages.ts'
 import {
   ConsoleEscaper,
   escapeKcatLine,
@@ -12,7 +12,7 @@ import {
 } from '../tools/raw-output.ts'
 import { withoutPadding } from './zero-padding.ts'
 
-/** `utf-8` includes Windows-1252, which is detected line by line: a log can have lines of several programs. `console` is the console consumer's output with raw bytes in it. */
+/** Only a byte order mark gives UTF-16. `console` is the console consumer's output with raw bytes in it. */
 export type TextEncoding = 'utf-8' | 'console' | 'utf-16le' | 'utf-16be'
 
 /** The encoding is detected from this many bytes. */
@@ -37,7 +37,7 @@ export function detectEncoding(head: Uint8Array): TextEncoding | undefined {
   if (!sample.includes(0) && hasKcatLine(utf8Decode(sample))) return 'utf-8'
   // Ctrl+Z ends a DOS text file.
   const content = sample.length > MIN_GUESS_BYTES && sample.at(-1) === 0x1a ? sample.subarray(0, -1) : sample
-  if (content.subarray(0, HEADER_BYTES).some(isControl)) return detectUnmarkedUtf16(sample)
+  if (content.subarray(0, HEADER_BYTES).some(isControl)) return undefined
   // A log has the control characters of binary values that were deserialized as strings.
   if (/erRecord\(topic ?=| value[sS]ize: \d/.test(decodeUtf8(sample, true) ?? '')) return 'utf-8'
   const controls = content.filter(isControl).length
@@ -57,15 +57,6 @@ export function detectPaddedLog(head: Uint8Array): TextEncoding | undefined {
   return encoding?.startsWith('utf-16') === true ? undefined : encoding
 }
 
-function detectUnmarkedUtf16(sample: Uint8Array): TextEncoding | undefined {
-  if (sample.length < MIN_GUESS_BYTES || sample.length % 2 !== 0) return undefined
-  const length = Math.min(sample.length / 2, 256)
-  return (['utf-16le', 'utf-16be'] as const).find((_, low) => {
-    const units = Array.from({ length }, (_, i) => sample[2 * i + low]! | (sample[2 * i + 1 - low]! << 8))
-    return !units.some(isControl) && units.filter((unit) => unit < 0x100).length >= 0.9 * length
-  })
-}
-
 function decodeUtf8(bytes: Uint8Array, isTruncated = false): string | undefined {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes, { stream: isTruncated })
@@ -73,11 +64,6 @@ function decodeUtf8(bytes: Uint8Array, isTruncated = false): string | undefined 
     return undefined
   }
 }
-
-const decodeWindows1252 = (bytes: Uint8Array): string =>
-  new TextDecoder('windows-1252')
-    .decode(bytes)
-    .replace(/[\x80-\x9f]/g, (char) => WINDOWS_1252[char.charCodeAt(0) - 0x80]!)
 
 /** A longer line is decoded in parts. */
 const MAX_BUFFERED_BYTES = 1 << 20
@@ -88,19 +74,22 @@ export class ChunkDecoder {
   readonly #console: ConsoleEscaper | undefined
   /** Once true, it stays so: a long line arrives in parts. */
   #isKcat = false
-  #onGuess: ((note: string) => void) | undefined
+  #onInvalid: ((line: number) => void) | undefined
+  /** The number of the next line. It is counted only for `#onInvalid`. */
+  #line = 1
   /** The start of a line. */
   #rest: Uint8Array = new Uint8Array(0)
 
-  /** `onGuess` is called once, at the first line that is not UTF-8. */
-  constructor(encoding: TextEncoding, onGuess?: (note: string) => void) {
+  /** `onInvalid` is called once, with the first line in which bytes that are not UTF-8 became U+FFFD. */
+  constructor(encoding: TextEncoding, onInvalid?: (line: number) => void) {
     this.#utf16 = encoding.startsWith('utf-16') ? new TextDecoder(encoding) : undefined
     this.#console = encoding === 'console' ? new ConsoleEscaper() : undefined
-    this.#onGuess = onGuess
+    this.#onInvalid = onInvalid
   }
 
   decode(chunk: Uint8Array, isLast: boolean): string {
     const text = this.#utf16?.decode(chunk, { stream: !isLast }) ?? this.#decodeLines(chunk, isLast)
+    if (this.#onInvalid) for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) this.#line++
     return (isLast && text.endsWith('\x1a') ? text.slice(0, -1) : text).replace(/^\ufeff+/gm, '')
   }
 
@@ -120,35 +109,35 @@ export class ChunkDecoder {
     // Valid UTF-8 with these signs was converted from a code page, which the reader undoes.
     const hasRawBytes = this.#isKcat && (text === undefined || (hasBinaryValue(text) && !hasOemSigns(text)))
     if (hasRawBytes) return mapLines(lines, escapeKcatLine)
-    return text ?? mapLines(lines, (line) => decodeUtf8(line) ?? this.#guess(line))
+    return text ?? mapLines(lines, (line, index) => decodeUtf8(line) ?? this.#decodeInvalid(line, index))
   }
 
-  #guess(line: Uint8Array): string {
+  #decodeInvalid(line: Uint8Array, index: number): string {
     if (startsWithConsoleLabel(line)) {
       const escaper = new ConsoleEscaper()
       return escaper.escape(line) + escaper.flush()
     }
-    this.#onGuess?.('The text is not valid UTF-8 and was read as Windows-1252. If that is wrong, save it as UTF-8.')
-    this.#onGuess = undefined
-    return decodeWindows1252(line)
+    this.#onInvalid?.(this.#line + index)
+    this.#onInvalid = undefined
+    return utf8Decode(line)
   }
 }
 
-function mapLines(bytes: Uint8Array, decode: (line: Uint8Array) => string): string {
+function mapLines(bytes: Uint8Array, decode: (line: Uint8Array, index: number) => string): string {
   const lines: string[] = []
   for (let start = 0; start < bytes.length;) {
     const line = bytes.subarray(start, bytes.indexOf(LF, start) + 1 || bytes.length)
-    lines.push(decode(line))
+    lines.push(decode(line, lines.length))
     start += line.length
   }
   return lines.join('')
 }
 
 /** The bytes as text; undefined for binary data. `isText` returns text in any case. */
-export function textInBytes(bytes: Uint8Array, isText = false): string | undefined {
+export function textInBytes(bytes: Uint8Array, isText = false, onInvalid?: (line: number) => void): string | undefined {
   const encoding = detectEncoding(bytes)
-  if (encoding) return new ChunkDecoder(encoding).decode(bytes, true)
+  if (encoding) return new ChunkDecoder(encoding, onInvalid).decode(bytes, true)
   const padded = detectPaddedLog(bytes)
-  if (padded) return new ChunkDecoder(padded).decode(withoutPadding(bytes), true)
+  if (padded) return new ChunkDecoder(padded, onInvalid).decode(withoutPadding(bytes), true)
   return isText ? new TextDecoder().decode(bytes) : undefined
 }

@@ -2,7 +2,7 @@
 import { REPLACEMENT_IN_TEXT } from '../strings/escapes.ts'
 
 /** 0x80 to 0x9f. Some releases of Node decode Windows-1252 as Latin-1, which has control characters there. */
-export const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ'
+const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ'
 
 /** The characters from 0x80 on. The OEM code pages are those of the Windows console in the US and in Western Europe. */
 const CODE_PAGES = {

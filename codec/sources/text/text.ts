@@ -59,7 +59,7 @@ export async function readTextFrames(
       onProgress?.((bytesRead += chunk.length))
     }
   }
-  const content = await openContent(counted(), onRemark, (zeros) => list.skip('zero-bytes', zeros))
+  const content = await openContent(counted(), onRemark, { onZeros: (zeros) => list.skip('zero-bytes', zeros) })
   const lister = new FrameLister(list, options)
   const dumped = new DumpedCapture(list, options)
   const caveats = new Set<string>()
