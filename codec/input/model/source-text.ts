@@ -52,9 +52,9 @@ export function endOfHex(text: string, at: number, end: number): number {
   return at
 }
 
-const END_OF_ROW = /[ \t]*(?:[.,;]?[ \t]*$|["'`”’»“)\]<>*#]|\/\/)/my
+const END_OF_ROW = /={0,2}[ \t]*(?:[.,;?]?[ \t]*$|["'`”’»“)\]<>*#]|\/\/)/my
 
-/** Whether only a closing mark or a comment follows on the line. Digits before anything else begin a sentence. */
+/** Whether only padding, a closing mark or a comment follows on the line. Digits before anything else begin a sentence. */
 export function endsRow(text: string, at: number): boolean {
   END_OF_ROW.lastIndex = at
   return END_OF_ROW.test(text)

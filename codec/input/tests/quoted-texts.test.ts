@@ -32,6 +32,10 @@ describe('bytes in quotation marks, behind a label and before other words', () =
         const text = write(bytes)
         // A last line of only letters can also be a word, unless a quotation mark follows.
         fc.pre(!/\n[A-Za-z]?[a-z]+$/.test(text) || /\S["'`”’“»]/.test(around.quotes))
+        // A whole frame ends with its line, so an extra byte before other words is the start of their sentence.
+        const startsSentence =
+          /\n(?:41|QQ==)$/.test(text) && around.quotes.endsWith(' ') && /^ [\w(]/.test(around.behind)
+        fc.pre(!startsSentence)
         const result = parseInput(inside(text, around))
         // A question mark directly behind a digit may be a digit that nobody could read: then it is the problem.
         if (isInputProblem(result)) return expect(result.token).toBe(around.behind)
