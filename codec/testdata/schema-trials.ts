@@ -188,7 +188,7 @@ const hasNeighbours = ({ facts }: Cause): boolean => facts.orMissing !== undefin
 /** A request whose added field must not be dropped has no rewrite. Its cause then names that field. */
 const namesNeededField = ({ edits }: SchemaTrial, { noRewrite }: Explanation): boolean =>
   noRewrite?.reason === 'lost-value' &&
-  edits.every(({ kind, field }) => kind === 'add' && field === noRewrite.path?.replace(/\[\d+\]/g, '[]'))
+  edits.every(({ kind, field }) => kind === 'add' && field === noRewrite.path.replace(/\[\d+\]/g, '[]'))
 
 /** The first cause is right if its fix or its rewrite restores the frame, or if it names the edits. */
 export function judgeSchemaTrial(trial: SchemaTrial, diagnosis: Diagnosis): 'none' | 'right' | 'hedged' | 'sure' {
