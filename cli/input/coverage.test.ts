@@ -106,7 +106,7 @@ describe('the records of a batch with a wrong CRC', () => {
   it.each([
     ['text', /value="P@ID" \[wrong CRC\]/],
     ['jsonl', /"wrongCrc":true/],
-    ['csv', /,"wrong CRC"\r\n/],
+    ['csv', /,"wrong CRC",\r\n/],
   ])('are marked in %s', async (format, mark) => {
     const { status, out, notes } = await run(`records -f ${format}`, WRONG_CRC)
     expect([status, notes]).toEqual([1, 'Corrupt: 1 batch has a wrong CRC.'])
