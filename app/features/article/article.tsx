@@ -28,6 +28,7 @@ export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
   const wanted = ('chapter' in route ? route.chapter : undefined) ?? ''
   const article = [...articles, ...subpages].find(({ id }) => id === wanted)
   const title = article?.title ?? 'Page not found'
+  const heading = article?.heading ?? title
   const id = article?.id
   useEffect(() => {
     document.title = pageTitle(id !== undefined ? { page: section, id, title } : { page: 'unknown' })
@@ -41,8 +42,8 @@ export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
     <div className={`article article-${section}`}>
       <main id="main" tabIndex={-1}>
         {article && renderHead?.(article)}
-        <h1 tabIndex={-1} translate={translateMode(title)}>
-          {title}
+        <h1 tabIndex={-1} translate={translateMode(heading)}>
+          {heading}
         </h1>
         {article ? children(article) : <p>This section has no page “{wanted}”. Choose one from its list.</p>}
       </main>

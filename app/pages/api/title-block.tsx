@@ -3,7 +3,7 @@
  */
 import { type ApiInfo, formatNumber } from '../../../codec/index.ts'
 import { defaultVersion } from '../../routing/route-of.ts'
-import { apiReferenceHref } from '../../text/reference/articles.ts'
+import { apiReferenceHref } from '../../text/reference/api-reference-href.ts'
 import { useSummary } from '../../text/use-descriptions.ts'
 import { useExchange, useVersion } from './exchange.ts'
 import { useDocument } from '../../document/shown-bytes.ts'

@@ -6,15 +6,17 @@ interface ReferenceEntryProps {
   readonly page: string
   readonly id: string
   readonly title?: string
+  /** What the heading links to, if the entry has more to keep than its id. */
+  readonly fragment?: string
   readonly children: ReactNode
 }
 
 /** A section whose heading links to its own URL. */
-export function ReferenceEntry({ page, id, title = id, children }: ReferenceEntryProps) {
+export function ReferenceEntry({ page, id, title = id, fragment, children }: ReferenceEntryProps) {
   return (
     <section id={id} className="reference-entry" tabIndex={-1}>
       <h2>
-        <a href={`reference/${page}/#${id}`} translate={translateMode(title)}>
+        <a href={`reference/${page}/${fragment || `#${id}`}`} translate={translateMode(title)}>
           {title}
         </a>
       </h2>

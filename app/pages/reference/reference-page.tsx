@@ -1,5 +1,5 @@
 /** The protocol reference. */
-import type { ComponentType } from 'react'
+import type { ComponentType, ReactNode } from 'react'
 import { getApi, listApis } from '../../../codec/index.ts'
 import { Article, ArticleIndex } from '../../features/article/article.tsx'
 import { RELEASES_HREF, type Visit } from '../../routing/router.ts'
@@ -7,13 +7,14 @@ import { loadIndex, type SearchIndex } from '../../features/search/search-index.
 import { linkKips } from '../../text/kip-links.tsx'
 import { REFERENCE, type ArticleInfo } from '../../text/reference/articles.ts'
 import { GLOSSARY, termId } from '../../text/reference/glossary.ts'
-import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
+import { WIRE_TYPES, type WireType } from '../../text/reference/wire-types.ts'
 import './reference-page.css'
 import { ApiIndex, ApiReference } from './apis/api-reference.tsx'
 import { Calculator } from '../../features/calculator/calculator.tsx'
 import { ReferenceEntry } from './entry.tsx'
 import { ErrorCodes } from './error-codes.tsx'
 import { KipList } from './kip-list.tsx'
+import { Partitioner } from './partitioner.tsx'
 import { Settings } from './settings.tsx'
 import { Headers, RecordBatch } from './structures.tsx'
 
@@ -23,6 +24,7 @@ const CONTENTS: Readonly<Record<(typeof REFERENCE)[number]['id'], ComponentType<
   types: WireTypes,
   headers: Headers,
   'record-batch': RecordBatch,
+  partitioner: Partitioner,
   errors: ErrorCodes,
   settings: Settings,
   kips: KipList,
@@ -83,16 +85,23 @@ function WireTypes() {
         </p>
       </ReferenceEntry>
       {WIRE_TYPES.map((wire) => (
-        <ReferenceEntry key={wire.name} page="types" id={wire.name}>
-          <p>
-            {linkKips(wire.about)}{' '}
-            {wire.name.endsWith('RECORDS') && <a href="reference/record-batch/">Record batch format</a>}
-          </p>
-          {wire.type !== undefined && <Calculator wire={wire} />}
-        </ReferenceEntry>
+        <WireTypeEntry key={wire.name} wire={wire} />
       ))}
     </>
   )
+}
+
+function WireTypeEntry({ wire }: { readonly wire: WireType }) {
+  const renderEntry = (calculator?: ReactNode, fragment?: string) => (
+    <ReferenceEntry page="types" id={wire.name} fragment={fragment}>
+      <p>
+        {linkKips(wire.about)}{' '}
+        {wire.name.endsWith('RECORDS') && <a href="reference/record-batch/">Record batch format</a>}
+      </p>
+      {calculator}
+    </ReferenceEntry>
+  )
+  return wire.type === undefined ? renderEntry() : <Calculator wire={wire} renderAround={renderEntry} />
 }
 
 function Glossary() {

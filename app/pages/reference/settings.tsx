@@ -62,6 +62,9 @@ export function Settings(index: SearchIndex) {
                 <dd>
                   <p>
                     {linkKips(about)} <ExplainedIn name={name} isBrief />
+                    {name === 'partitioner.class' && (
+                      <a href="reference/partitioner/">Which partition does a key go to?</a>
+                    )}
                   </p>
                   <Definition name={name} />
                   <OtherClients name={name} />

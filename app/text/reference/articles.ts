@@ -6,6 +6,8 @@ export interface ArticleInfo {
   /** Its folder in the URL; empty for the index of a section. */
   readonly id: string
   readonly title: string
+  /** Its page's heading, if that is not the title. */
+  readonly heading?: string
   readonly about: string
   /** The heading above it in the list of its section. */
   readonly group?: string
@@ -14,9 +16,7 @@ export interface ArticleInfo {
 export const articleHref = (section: SiteSection, id: string): string =>
   id === '' ? `${section}/` : `${section}/${id}/`
 
-/** The reference page of an API. Anchors are `v12`, `request.Topics.TopicId` and those of its sections. */
-export const apiReferenceHref = (name: string, anchor?: string): string =>
-  `reference/apis/${name}/${anchor === undefined ? '' : `#${anchor}`}`
+export { apiReferenceHref } from './api-reference-href.ts'
 
 export const REFERENCE = [
   { id: '', title: 'Protocol reference', about: 'Each Kafka API, and the building blocks that all of them share.' },
@@ -40,6 +40,12 @@ export const REFERENCE = [
     id: 'record-batch',
     title: 'Record batch format',
     about: 'The batch header, its attributes and the records, field by field.',
+  },
+  {
+    id: 'partitioner',
+    title: 'Partitioner',
+    heading: 'Which partition does this key go to?',
+    about: 'The partition of a record key under the default partitioners of the Java client, librdkafka and sarama.',
   },
   {
     id: 'errors',

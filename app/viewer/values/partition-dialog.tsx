@@ -4,11 +4,8 @@ import { findTopic, formatQuantity, type Layout, partitionKey, visibleText } fro
 import { Dialog } from '../../ui/dialog.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
 import type { KnownTopics } from '../../workers/paste-types.ts'
+import { COUNT_HINT, EXAMPLE_COUNT, parsePartitionCount, KeyPartitions } from './key-partitions.tsx'
 import './partition-dialog.css'
-
-const MAX_PARTITIONS = 2 ** 31 - 1
-/** Only to have something to show while the real count is unknown. */
-const EXAMPLE_COUNT = 12
 
 interface PartitionDialogProps {
   readonly topics: KnownTopics | undefined
@@ -32,10 +29,10 @@ export function PartitionDialog({ topics, layout, row, onClose }: PartitionDialo
   const known = topics?.partitionCounts.get(topic ?? '')
   const [typed, setTyped] = useState<string>()
   const text = typed ?? String(known ?? Math.max(EXAMPLE_COUNT, (actual ?? 0) + 1))
-  const count = Number(text)
-  const isValid = Number.isInteger(count) && count >= 1 && count <= MAX_PARTITIONS
+  const count = parsePartitionCount(text)
+  const isValid = count !== undefined
   const isReal = isValid && (typed ?? known) !== undefined
-  const results = partitionKey(key, isValid ? count : 1)
+  const results = partitionKey(key, count ?? 1)
   return (
     <Dialog title="Why this partition?" onClose={onClose}>
       <div className="partitions">
@@ -60,40 +57,13 @@ export function PartitionDialog({ topics, layout, row, onClose }: PartitionDialo
           />
           <span>
             {!isValid
-              ? 'Enter a whole number of 1 or more.'
+              ? COUNT_HINT
               : !isReal
                 ? 'This number is only an example. Enter the topic’s real number of partitions.'
                 : count === known && 'From Metadata.'}
           </span>
         </label>
-        <table>
-          <thead>
-            <tr>
-              {['Client', 'Algorithm', 'Hash', 'Partition'].map((title) => (
-                <th key={title} scope="col">
-                  {title}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {results.map(({ client, algorithm, hash, partition }) => (
-              <tr key={client}>
-                <th translate="no" scope="row">
-                  {client}
-                </th>
-                <td translate="no">{algorithm}</td>
-                <td>
-                  <code>{hash}</code>
-                </td>
-                <td>
-                  <code>{isValid && (partition ?? 'random')}</code>{' '}
-                  {isReal && actual !== undefined && partition === actual && <b>(this record’s)</b>}
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <KeyPartitions results={results} hasCount={isValid} actual={isReal ? actual : undefined} />
         {isReal && actual !== undefined && results.every(({ partition }) => partition !== actual) && (
           <p>
             No client’s default gives this partition. The producer probably chose the partition itself or used a custom

@@ -92,7 +92,7 @@ const batching: Variant = {
       id: 'keys',
       title: 'A key decides the partition',
       note: 'The records now have keys',
-      text: 'By default the Java producer takes the murmur2 hash of the key’s bytes, modulo the number of partitions. Both records with the key “alice” go to partition {alice}, where they keep their order, and the one with “carol” goes to partition {carol}. Each partition has its own batch, and batches for the same broker can share a request.',
+      text: 'By default the Java producer takes the [murmur2 hash of the key’s bytes](partitioner/), modulo the number of partitions. Both records with the key “alice” go to partition {alice}, where they keep their order, and the one with “carol” goes to partition {carol}. Each partition has its own batch, and batches for the same broker can share a request.',
       arrows: { keyed: { ...withOrder(2001), label: 'alice to partition `{alice}`, carol to `{carol}`' } },
       bytes: [{ of: 'keyed', fields: ['Index', 'records.key'] }],
       explains: ['hot-partition'],
@@ -138,7 +138,7 @@ const batching: Variant = {
   ending: {
     text: [
       'A batch is ready when it is full or has waited `linger.ms`, whichever comes first. It can leave earlier: on `flush()`, when the producer’s buffer is full, or along with a ready batch for the same broker. While the broker cannot take another request, batches keep growing, even with `linger.ms=0`.',
-      'Equal keys go to one partition as long as the number of partitions and the partitioner stay the same. Clients differ: librdkafka hashes with CRC32 by default, and needs `partitioner=murmur2_random` to agree with Java.',
+      'Equal keys go to one partition as long as the number of partitions and the partitioner stay the same. Clients differ: librdkafka hashes with CRC32 by default, and needs `partitioner=murmur2_random` to agree with Java. [Try your own key](partitioner/).',
     ],
     settings: [
       ['linger.ms', 'How long a batch waits for more records. Java’s default is {default}; before Kafka 4.0 it was 0.'],

@@ -1,0 +1,57 @@
+/**
+ * What is typed into a page's calculators, kept in the URL's fragment so that Back, a reload and a copied link have it:
+ *
+ *   #1.VARINT=150&UUID.hex=00+01      #1.key=alice&partitions=12
+ *
+ * The version comes first, and then a parameter for each box. The calculator that was used last leads, and a link opens there.
+ */
+import { useState } from 'react'
+import { currentUrl, replaceUrl } from '../../routing/browser-history.ts'
+import { warn } from '../../ui/messages.ts'
+import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
+
+const PREFIX = '#1.'
+/** Browsers are slow to write a longer URL on each keystroke. */
+const MAX_FRAGMENT_LENGTH = 64 << 10
+
+/** The texts of one calculator's boxes, by the name of their parameter. */
+export type CalculatorInput = Readonly<Partial<Record<string, string>>>
+
+type Parameter = [name: string, text: string]
+
+function readParameters(): Parameter[] {
+  const { hash } = currentUrl()
+  return hash.startsWith(PREFIX) ? [...new URLSearchParams(hash.slice(PREFIX.length))] : []
+}
+
+const formatFragment = (parameters: Parameter[]): string =>
+  parameters.length === 0 ? '' : PREFIX + new URLSearchParams(parameters).toString()
+
+const listParameters = (input: CalculatorInput): Parameter[] =>
+  Object.entries(input).filter((entry): entry is Parameter => entry[1] !== undefined)
+
+/** The fragment that opens one calculator with this input; empty if nothing was typed, or too much. */
+export function linkToInput(input: CalculatorInput): string {
+  const fragment = formatFragment(listParameters(input))
+  return fragment.length > MAX_FRAGMENT_LENGTH ? '' : fragment
+}
+
+/** Whether the URL opens at the calculator that has these parameters. */
+export const leadsLink = (names: readonly string[]): boolean => names.includes(readParameters()[0]?.[0] ?? '')
+
+/** The input of the calculator whose parameters are `names`, and a setter that replaces all of it. */
+export function useLinkedInput(names: readonly string[]): readonly [CalculatorInput, (input: CalculatorInput) => void] {
+  // Back and Forward begin a new visit, which reads the URL again.
+  const [input, setInput] = useState<CalculatorInput>(() =>
+    Object.fromEntries(readParameters().filter(([name]) => names.includes(name))),
+  )
+  const change = (next: CalculatorInput): void => {
+    setInput(next)
+    const others = readParameters().filter(([name]) => !names.includes(name))
+    const fits = linkToInput(next) !== ''
+    const fitted = listParameters(input).length === 0 || linkToInput(input) !== ''
+    if (fitted && !fits) warn('This input is too long for a link, so the page’s URL leaves it out.')
+    replaceUrl({ hash: formatFragment(fits ? [...listParameters(next), ...others] : others) })
+  }
+  return [useIsHydrated() ? input : {}, change]
+}
