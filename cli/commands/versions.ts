@@ -5,11 +5,15 @@ import {
   formatQuantity,
   formatRange,
   formatRefusal,
+  getApi,
   hasUnreadableInput,
+  headerVersionOf,
+  inRange,
   listReleases,
   measureCoverage,
   NEGOTIATION_NOTE,
   type Release,
+  versionsOf,
   visibleJson,
   visibleText,
 } from '../../codec/index.ts'
@@ -50,7 +54,7 @@ async function printVersions(args: Arguments, io: Io): Promise<number> {
   const isJson = choiceOption(args, 'format', ['text', 'json']) === 'json'
   const release = chooseRelease(textOption(args, 'release'))
   if (args.positionals.length === 0) {
-    await io.write(`${isJson ? visibleJson({ version: 1, ...release }, 2) : formatRelease(release)}\n`)
+    await io.write(`${isJson ? visibleJson(releaseToJson(release), 2) : formatRelease(release)}\n`)
     return EXIT.decoded
   }
   const { list, profiles, model } = await inspectInputs(args, io)
@@ -65,7 +69,7 @@ async function printVersions(args: Arguments, io: Io): Promise<number> {
     NEGOTIATION_NOTE,
   ]
   await io.write(
-    `${isJson ? visibleJson({ version: 1, ...release, clients, note: NEGOTIATION_NOTE, coverage: measureCoverage(list) }, 2) : lines.join('\n')}\n`,
+    `${isJson ? visibleJson({ ...releaseToJson(release), clients, note: NEGOTIATION_NOTE, coverage: measureCoverage(list) }, 2) : lines.join('\n')}\n`,
   )
   noteCoverage(io, list)
   if (all.length === 0) io.note('The input has no readable Kafka request, so nothing was checked.')
@@ -77,6 +81,23 @@ function chooseRelease(name: string | undefined): Release {
   const release = name === undefined ? newest : findRelease(name)
   if (!release) throw new UsageError(`unknown release "${name!}"; known are ${oldest.release} to ${newest.release}`)
   return release
+}
+
+function releaseToJson(release: Release) {
+  return { version: 1, ...release, apis: release.apis.map(withVersions), unstable: release.unstable.map(withVersions) }
+}
+
+/** Adds what a client needs to frame each version of the range. */
+function withVersions(range: Release['apis'][number]) {
+  const { apiKey, minVersion, maxVersion } = range
+  const api = getApi(apiKey)!
+  const versions = versionsOf({ lo: minVersion, hi: maxVersion }).map((version) => ({
+    version,
+    flexible: inRange(api.flexible, version),
+    requestHeaderVersion: headerVersionOf(api, 'request', version),
+    responseHeaderVersion: headerVersionOf(api, 'response', version),
+  }))
+  return { ...range, versions }
 }
 
 function formatRelease({ release, apis, unstable }: Release): string {

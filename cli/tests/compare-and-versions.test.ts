@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { encodeFrame, frameLine, hexEncode } from '../../codec/index.ts'
+import { encodeFrame, frameLine, hexEncode, listReleases, type Release, versionsOf } from '../../codec/index.ts'
 import { largeFetch, largeMetadata } from '../../codec/testdata/large-frames.ts'
 import { runWith } from '../testing/fake-io.ts'
 import { Readable } from 'node:stream'
@@ -120,6 +120,13 @@ describe('versions', () => {
     return `${frameLine({ ...spec, bytes: encodeFrame({ ...spec, header: { clientId }, body: {} }) })}\n`
   }
 
+  type Listed = Release['apis'][number] & { readonly versions: readonly { readonly version: number }[] }
+  const versionsIn = async (release: string) =>
+    JSON.parse((await runWith(['versions', '--release', release, '-f', 'json'])).out) as Record<
+      'apis' | 'unstable',
+      Listed[]
+    >
+
   it('takes a release with a leading v', async () => {
     expect((await runWith(['versions', '--release', 'v4.0.0'])).out).toMatch(/^Kafka 4\.0\.0\n/)
   })
@@ -133,6 +140,29 @@ describe('versions', () => {
       join('old', 1) + join('new', 5),
     )
     expect(JSON.parse(out)).toMatchObject({ release, clients })
+  })
+
+  it('says in JSON which versions are flexible, and which headers they have', async () => {
+    const { apis } = await versionsIn('3.9')
+    const at = (name: string, version: number) =>
+      Object.values(apis.find(({ apiName }) => apiName === name)!.versions[version]!)
+    expect(apis[0]).toMatchObject({ apiKey: 0, apiName: 'Produce', minVersion: 0, maxVersion: 11 })
+    expect(apis[0]!.versions[8]).toEqual({
+      version: 8,
+      flexible: false,
+      requestHeaderVersion: 1,
+      responseHeaderVersion: 0,
+    })
+    expect(at('Produce', 9)).toEqual([9, true, 2, 1])
+    expect(at('ApiVersions', 3)).toEqual([3, true, 2, 0])
+    expect(at('SaslHandshake', 1)).toEqual([1, false, 1, 0])
+    expect(at('ControlledShutdown', 0)).toEqual([0, false, 0, 0])
+  })
+
+  it.each(listReleases().map(({ release }) => release))('lists exactly the versions of %s', async (release) => {
+    const { apis, unstable } = await versionsIn(release)
+    for (const { minVersion: lo, maxVersion: hi, versions } of [...apis, ...unstable])
+      expect(versions.map(({ version }) => version)).toEqual(versionsOf({ lo, hi }))
   })
 
   it('prints a release, and refuses an unknown one', async () => {

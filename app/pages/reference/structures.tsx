@@ -94,8 +94,9 @@ export function Headers({ descriptions }: { readonly descriptions: Descriptions 
       })}
       <ReferenceEntry page="headers" id="apis" title="Header versions by API">
         <Table
-          columns={['API', 'Request header', 'Response header']}
+          columns={['Key', 'API', 'Request header', 'Response header']}
           rows={listApis().map((api) => [
+            api.apiKey,
             <a key="api" translate="no" href={apiExampleHref(api.name)}>
               {api.name}
             </a>,

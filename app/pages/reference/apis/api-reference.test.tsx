@@ -60,3 +60,11 @@ test('an unknown API is not found', async () => {
   await renderApp('reference/apis/Nothing/')
   expect(textOf(find('main'))).toContain('This section has no page “apis/Nothing”')
 })
+
+test('the table of header versions has the key of each API', async () => {
+  await renderApp('reference/headers/#apis')
+  const rows = findAll('tr', byId('apis')).map((line) => [...line.children].map(({ textContent }) => textContent))
+  expect(rows[0]).toEqual(['Key', 'API', 'Request header', 'Response header'])
+  expect(rows).toContainEqual(['18', 'ApiVersions', expect.stringMatching(/^v1; v2 from version 3/), 'v0'])
+  for (const [key, name] of rows.slice(1)) expect(getApi(Number(key))!.name).toBe(name)
+})
