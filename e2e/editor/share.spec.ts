@@ -155,6 +155,28 @@ test('the code of an embed has the height of what it shows', async ({ page }) =>
   }
 })
 
+test('on a phone, an embed shows its last row, and a long one keeps its type and scrolls', async ({ page }) => {
+  for (const [api, query, fits] of [
+    ['ApiVersions', '?v=0', true],
+    ['Heartbeat', '?v=4&values=example', true],
+    ['Produce', '?v=9&values=example', false],
+  ] as const) {
+    await page.setViewportSize({ width: 1280, height: 720 })
+    await openApi(page, api, query)
+    await share(page, 'Embed')
+    const code = await dialog(page).getByRole('textbox', { name: 'Code' }).inputValue()
+    await page.setViewportSize({ width: 390, height: 720 })
+    await withArticle(code, async (url) => {
+      await page.goto(url)
+      const frame = page.frameLocator('iframe')
+      await expect(frame.locator('main.embed')).toContainText('correlation_id')
+      const scrolls = () => frame.locator('html').evaluate((html) => html.scrollHeight > html.clientHeight)
+      await expect.poll(scrolls, api).toBe(!fits)
+      if (!fits) await expect(frame.locator('.fields')).toHaveCSS('font-size', '13px')
+    })
+  }
+})
+
 for (const url of ['api/ApiVersions/?v=0&embed', '?embed#hex=00000010001200000000000100066d792d617070'])
   test(`the caption and the link of ${url} follow an edit`, async ({ page }) => {
     await page.goto(url)

@@ -1,9 +1,11 @@
 /** The code that shows a story, a frame or a field inside another page. */
+import { type ReactNode, useRef } from 'react'
 import { framePicture } from '../../../codec/index.ts'
 import { linkSchemas, withSchemas } from '../../document/schema-link.ts'
 import { hasManifest } from '../../routing/root-url.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { EmbedFigure, EmbedFooter } from '../../viewer/fields/embed-figure.tsx'
+import { useFittedType } from '../../viewer/fields/use-fitted-type.ts'
 import { CopyField, MAX_SAFE_URL_LENGTH } from './copy-field.tsx'
 import { describeSchemas } from './link-panel.tsx'
 import { embedHref, siteHrefOfEmbed, type SharedFrame } from './shared-frame.ts'
@@ -56,6 +58,20 @@ export const StoryEmbedPanel = ({ href, title, what }: EmbeddedStory) => (
   </>
 )
 
+const findParent = (embed: HTMLElement): HTMLElement | null => embed.parentElement
+
+function EmbedPreview({ height, children }: { readonly height: number; readonly children: ReactNode }) {
+  const embed = useRef<HTMLDivElement>(null)
+  useFittedType(embed, findParent)
+  return (
+    <div className="share-preview share-embed" style={{ height }} role="region" aria-label="Preview">
+      <div ref={embed} className="embed">
+        {children}
+      </div>
+    </div>
+  )
+}
+
 export function EmbedPanel({ subject, showSecrets }: { readonly subject: SharedFrame; readonly showSecrets: boolean }) {
   const { layout, part, highlight, caption } = subject
   const plain = embedHref(subject, showSecrets)
@@ -86,21 +102,19 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: SharedF
       {href.length > MAX_SAFE_URL_LENGTH && (
         <p className="share-note">Some programs truncate URLs of more than 8,000 characters. Use a picture there.</p>
       )}
-      <div className="share-preview share-embed" style={{ height: size }} role="region" aria-label="Preview">
-        <div className="embed">
-          <EmbedFigure
-            document={subject.document}
-            path={part ? layout.path(part.row >= 0 ? part.row : layout.at(part.start)) : ''}
-            bytes={part && part.row < 0 ? part : undefined}
-            isContent={part && part.row >= 0 && part.start > layout.start(part.row)}
-            highlight={highlight && layout.path(highlight.row)}
-            isReadOnly
-          />
-          <EmbedFooter href={siteHref}>
-            <p>{caption}</p>
-          </EmbedFooter>
-        </div>
-      </div>
+      <EmbedPreview height={size}>
+        <EmbedFigure
+          document={subject.document}
+          path={part ? layout.path(part.row >= 0 ? part.row : layout.at(part.start)) : ''}
+          bytes={part && part.row < 0 ? part : undefined}
+          isContent={part && part.row >= 0 && part.start > layout.start(part.row)}
+          highlight={highlight && layout.path(highlight.row)}
+          isReadOnly
+        />
+        <EmbedFooter href={siteHref}>
+          <p>{caption}</p>
+        </EmbedFooter>
+      </EmbedPreview>
     </>
   )
 }

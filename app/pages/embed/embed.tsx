@@ -1,5 +1,5 @@
 /** The `?embed` page: one frame or one field inside another site's page, with a link back. */
-import { type ComponentType, type ReactNode, useLayoutEffect } from 'react'
+import { type ComponentType, type ReactNode, useLayoutEffect, useRef } from 'react'
 import { captionFor, getApi, type Layout, sameBytes, visibleText } from '../../../codec/index.ts'
 import { embedHref, siteHrefOfEmbed } from '../../features/share/shared-frame.ts'
 import { LoadFailure, tryToLoad } from '../../ui/load-code.ts'
@@ -10,6 +10,7 @@ import {
   EmbedReset,
   findEmbeddedPart,
 } from '../../viewer/fields/embed-figure.tsx'
+import { useFittedType } from '../../viewer/fields/use-fitted-type.ts'
 import { contains, partOfRow } from '../../viewer/copy/frame-part.ts'
 import { type ByteDocument, createByteDocument } from '../../document/byte-document.ts'
 import { frameOf } from '../../document/examples.ts'
@@ -132,7 +133,12 @@ interface FrameProps extends EmbedProps {
   readonly children?: ReactNode
 }
 
+/** A tab of its own can be scrolled like any page. */
+const findIframeViewport = (): HTMLElement | null => (window.parent === window ? null : document.documentElement)
+
 function Frame({ title, href = window.location.href, status, children, onInteractive }: FrameProps) {
+  const main = useRef<HTMLElement>(null)
+  useFittedType(main, findIframeViewport)
   useLayoutEffect(() => {
     document.title = pageTitle({ page: 'embed', caption: title })
   }, [title])
@@ -141,7 +147,7 @@ function Frame({ title, href = window.location.href, status, children, onInterac
     onInteractive()
   }, [onInteractive])
   return (
-    <main className="embed">
+    <main ref={main} className="embed">
       {children}
       <EmbedFooter href={siteHrefOfEmbed(href)}>
         <h1 translate={children ? 'no' : undefined}>{title}</h1>
