@@ -79,7 +79,7 @@ async function acceptKeyLog(file: File): Promise<boolean> {
     // Copy the log: a running client appends to it, and browsers refuse to read a file that has changed.
     const copy = new File([await file.arrayBuffer()], file.name)
     keyLogStore.setState(({ keyLogs }) => ({ keyLogs: [...keyLogs, copy] }))
-    say(`Added the key log ${file.name}. It decrypts the captures that you open in this tab.`)
+    say(`Added the key log ${file.name}. Its keys are tried on the captures in this tab.`)
   }
   return true
 }

@@ -2,7 +2,11 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useStore } from 'zustand'
 import { formatCount, formatDuration, visibleText } from '../../../../codec/index.ts'
-import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
+import {
+  keyLogStore,
+  useConversation,
+  useConversationState,
+} from '../../../features/conversation/conversation-store.ts'
 import { storeFailure } from '../../../features/conversation/stored-files.ts'
 import { describeUnstored } from '../../../features/recent/storage-note.ts'
 import { FRONT_HREF, navigate } from '../../../routing/router.ts'
@@ -24,11 +28,17 @@ const refuse = (): void =>
 
 /** Offers to decrypt the connections that lack a key. */
 function EncryptedNote({ count }: { readonly count: number }) {
+  const keyLogs = useStore(keyLogStore, (tab) => tab.keyLogs)
+  const tried = keyLogs.length === 1 ? visibleText(keyLogs[0]!.name) : `the ${keyLogs.length} key logs of this tab`
+  const advice =
+    keyLogs.length === 0
+      ? '. Drop a key log (SSLKEYLOGFILE) here to decrypt.'
+      : ` in ${tried}. Each connection has its own keys, so add the key log of the run that was captured.`
   return (
     <p className="action-note">
       <Phrase as="span">
-        No key for {formatCount(count, 'TLS connection')}. Drop a key log (SSLKEYLOGFILE) here to decrypt. Keys stay in
-        this tab and are never stored.
+        No key for {formatCount(count, 'TLS connection')}
+        {advice} Keys stay in this tab and are never stored.
       </Phrase>
       <FileButton variant="line" label="TLS key log" onFiles={(files) => void acceptInput(files, refuse, refuse)}>
         Add key log
