@@ -1,9 +1,9 @@
 import { File as NodeFile } from 'node:buffer'
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
-import { act } from '@testing-library/react'
+import { act, fireEvent, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import type { Finding } from '../../../../../codec/index.ts'
+import type { Finding, PartitionFigures } from '../../../../../codec/index.ts'
 import { captureConversation } from '../../../../features/conversation/conversation-store.ts'
 import { openCapture } from '../../../../testing/open-capture.ts'
 import { find, findAll } from '../../../../testing/render-app.tsx'
@@ -66,4 +66,28 @@ it('counts the errors among the findings that are not shown', async () => {
     show({ findings: [...createFindings(errors, 'error'), ...createFindings(3, 'warning')] })
     expect(find('.findings .overview-more').textContent).toBe(label)
   }
+})
+
+it('lists the partitions in use first, and all by name on request', async () => {
+  const { show } = await openOverview()
+  const partition = (topic: string, index: number, own?: Partial<PartitionFigures>): PartitionFigures => ({
+    ...{ topic, partition: index, leader: 1, records: 0, produced: 0, fetched: 0, share: null, consumers: [] },
+    ...{ highWatermark: null, logEndOffset: null, lastStableOffset: null, ...own },
+  })
+  const consumers = [{ client: 'c', group: 'g', position: 0, committed: null, lag: null }]
+  const partitions = [
+    ...Array.from({ length: 500 }, (_, i) => partition('__consumer_offsets', i)),
+    partition('orders', 0, { consumers }),
+    partition('orders', 1, { records: 1, produced: 1 }),
+    partition('orders', 2, { records: 9, fetched: 9 }),
+  ]
+  show({ partitions })
+  fireEvent.click(screen.getByRole('tab', { name: /^Partitions/ }))
+  const names = () =>
+    findAll('.partition-table tbody th')
+      .slice(0, 4)
+      .map((cell) => cell.textContent.trim())
+  expect(names()).toEqual(['orders-1', 'orders-2', 'orders-0', '__consumer_offsets-0'])
+  act(() => find('.partition-table thead button').click())
+  expect(names()).toEqual([0, 1, 2, 3].map((i) => `__consumer_offsets-${i}`))
 })

@@ -8,10 +8,22 @@ import { Phrase } from '../../../../ui/phrase.tsx'
 import { PartitionLog } from './lazy-logs.ts'
 import { useFirstRows, useNarrowing } from './tables.tsx'
 
-type Order = 'name' | 'produced' | 'fetched' | 'lag'
+type Order = 'use' | 'name' | 'produced' | 'fetched' | 'lag'
 
 const lagOf = ({ consumers }: PartitionFigures): number =>
   consumers.reduce((max, { lag }) => Math.max(max, lag ?? -1), -1)
+
+/** Metadata names many partitions that nobody uses. Those with records come first, and then those with only a consumer. */
+const rankUse = ({ records, consumers }: PartitionFigures): number => (records > 0 ? 2 : Math.min(1, consumers.length))
+
+/** Higher values come first. Equal ones stay in the order of their names. */
+const SORT_KEYS: Readonly<Record<Order, (partition: PartitionFigures) => number>> = {
+  use: rankUse,
+  name: () => 0,
+  produced: ({ produced }) => produced,
+  fetched: ({ fetched }) => fetched,
+  lag: lagOf,
+}
 
 /**
  * How far a consumer's commit is behind its position. A client that fetches ahead of its application has no lag, but
@@ -46,12 +58,9 @@ export function PartitionTable({ partitions, isCounted, onShow }: PartitionTable
   const [opened, open] = useState('')
   const conversation = useConversation()
   const narrow = useNarrowing()
-  const [order, setOrder] = useState<Order>('name')
+  const [order, setOrder] = useState<Order>('use')
   const sorted = useMemo(
-    () =>
-      order === 'name'
-        ? partitions
-        : partitions.toSorted((a, b) => (order === 'lag' ? lagOf(b) - lagOf(a) : b[order] - a[order])),
+    () => partitions.toSorted((a, b) => SORT_KEYS[order](b) - SORT_KEYS[order](a)),
     [partitions, order],
   )
   const [shown, more] = useFirstRows(sorted)
