@@ -61,6 +61,23 @@ test('figures are edited in place and reset, and the lesson has its programs', a
   await expect(page).toHaveURL(/finding=broker-down-1/)
 })
 
+test('calculators keep their input through a reload and Back, and their link opens at them', async ({ page }) => {
+  await page.goto('reference/partitioner/')
+  await page.getByLabel('Key', { exact: true }).fill('Zoë 日本 😀')
+  await page.getByLabel('Partition count').fill('50')
+  await page.reload()
+  await expect(page.getByRole('row', { name: /murmur2/ })).toContainText(/35\s*$/)
+  await page.getByRole('link', { name: 'Wire types' }).click()
+  const uuid = page.getByRole('group', { name: 'UUID calculator' })
+  await uuid.getByLabel('Value').fill('AAAAAAAAAAAAAAAAAAAAAg')
+  const link = page.url()
+  await page.goBack()
+  await expect(page.getByLabel('Key', { exact: true })).toHaveValue('Zoë 日本 😀')
+  await page.goto(link)
+  await expect(uuid).toBeInViewport()
+  await expect(uuid.getByLabel('Bytes')).toHaveValue(/00 02$/)
+})
+
 test('on a phone, a term leads to its calculator, and the menu to the manual', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto('learn/batch/#frame')

@@ -98,3 +98,18 @@ test('the picture of a step is the diagram up to it, or else one of its frames',
   await page.getByRole('button', { name: /^Fetch request/ }).click()
   await expect(preview).toContainText('MaxWaitMs')
 })
+
+test('the partition of a step is saved as a drawing, by keyboard', async ({ page }) => {
+  await openStory(page, 'learn/transaction/#marker')
+  for (const name of ['Share', 'Picture', 'Partition payments-0'])
+    await page.getByRole('button', { name, exact: true }).press('Enter')
+  const preview = page.getByRole('region', { name: 'Preview' })
+  await expect(preview).toContainText('last stable offset 3')
+  await expect(preview).toContainText('position 3')
+  await expect(preview).not.toContainText('was')
+  for (const form of ['PNG', 'SVG']) {
+    const saved = page.waitForEvent('download')
+    await page.getByRole('button', { name: `Save ${form}` }).press('Enter')
+    expect((await saved).suggestedFilename()).toBe(`transaction-marker-payments-0.${form.toLowerCase()}`)
+  }
+})

@@ -1,21 +1,54 @@
-/** A picture of a sequence diagram, as SVG or PNG. */
+/** A picture of a sequence diagram or of a partition, as SVG or PNG. */
 import { useMemo, useState } from 'react'
-import { type Diagram, sequencePicture } from '../../../codec/index.ts'
+import {
+  type Diagram,
+  type DrawingOptions,
+  type OffsetStrip,
+  type Picture,
+  sequencePicture,
+  stripPicture,
+} from '../../../codec/index.ts'
 import { Segmented } from '../../ui/segmented.tsx'
 import { PICTURE_THEMES, PictureActions, Preview, shownTheme } from './picture-parts.tsx'
 
-export interface DiagramPictureProps {
-  /** The name of a saved picture, without its extension. */
+/** File systems allow 255 bytes, and a letter takes up to four. */
+const MAX_NAME_LETTERS = 60
+
+interface NamedPicture {
+  /** The name of a saved picture, without its extension. It can be any text. */
   readonly name: string
-  /** While there is none, nothing is shown, and the chosen theme and caption are kept. */
-  readonly diagram: Diagram | undefined
   readonly caption?: string
 }
 
-export function DiagramPicture({ name, diagram, caption: firstCaption = '' }: DiagramPictureProps) {
+export interface DiagramPictureProps extends NamedPicture {
+  /** While there is none, nothing is shown, and the chosen theme and caption are kept. */
+  readonly diagram: Diagram | undefined
+}
+
+export const DiagramPicture = ({ diagram, ...named }: DiagramPictureProps) => (
+  <Drawing {...named} subject={diagram} draw={sequencePicture} />
+)
+
+export const StripPicture = ({ strip, ...named }: NamedPicture & { readonly strip: OffsetStrip }) => (
+  <Drawing {...named} subject={strip} draw={stripPicture} />
+)
+
+/** Keeps the letters and digits of any script, and nothing that a path or a shell reads. */
+const toFileName = (text: string): string =>
+  Array.from(text.replaceAll(/[^\p{L}\p{M}\p{N}_.]+/gu, '-'))
+    .slice(0, MAX_NAME_LETTERS)
+    .join('')
+    .replace(/[.-]+$/, '')
+
+interface DrawingProps<Subject> extends NamedPicture {
+  readonly subject: Subject | undefined
+  readonly draw: (subject: Subject, options: DrawingOptions) => Picture
+}
+
+function Drawing<Subject>({ name, subject, draw, caption: firstCaption = '' }: DrawingProps<Subject>) {
   const [theme, setTheme] = useState(shownTheme)
   const [caption, setCaption] = useState(firstCaption)
-  const picture = useMemo(() => diagram && sequencePicture(diagram, { theme, caption }), [diagram, theme, caption])
+  const picture = useMemo(() => subject && draw(subject, { theme, caption }), [subject, draw, theme, caption])
   if (!picture) return null
   return (
     <>
@@ -35,7 +68,7 @@ export function DiagramPicture({ name, diagram, caption: firstCaption = '' }: Di
       <label className="share-caption">
         Caption <input value={caption} onChange={({ target }) => setCaption(target.value)} />
       </label>
-      <PictureActions picture={picture} nameAs={(ending) => `${name}.${ending}`} />
+      <PictureActions picture={picture} nameAs={(ending) => `${toFileName(name)}.${ending}`} />
     </>
   )
 }

@@ -1,5 +1,5 @@
 /** The dialog that shares what a page shows: as a link, inside another page, or as a picture. */
-import { type ReactNode, useState } from 'react'
+import { Fragment, type ReactNode, useState } from 'react'
 import { documentHasSecrets, SECRET_CHOICES } from '../../document/secret-content.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { Dialog } from '../../ui/dialog.tsx'
@@ -15,6 +15,12 @@ import { Presentation } from './presentation.tsx'
 import { chooseShared, listSharedFrames } from './shared-frame.ts'
 import './share-dialog.css'
 
+interface SharedStory extends EmbeddedStory {
+  readonly picture: ReactNode
+  /** What else its step draws. Only Picture offers these. */
+  readonly drawings: readonly { readonly label: string; readonly picture: ReactNode }[]
+}
+
 export interface ShareDialogProps {
   readonly shown: readonly ShownBytes[]
   /** The index of the frame in view. */
@@ -26,7 +32,7 @@ export interface ShareDialogProps {
   /** False on a page that presents itself. */
   readonly canPresent?: boolean
   /** What Embed and Picture offer before the frames. With it, `shown` may be empty. */
-  readonly story?: EmbeddedStory & { readonly picture: ReactNode }
+  readonly story?: SharedStory
   /** Lets Link offer the page's own URL beside the frames. The labels name the two choices. */
   readonly page?: { readonly label: string; readonly framesLabel: string; readonly what: string }
 }
@@ -94,8 +100,13 @@ function ShareChoices({
   const [wanted, setWanted] = useState(story ? undefined : first?.id)
   const [linked, setLinked] = useState<'frames' | 'page'>('frames')
   const linksToPage = page !== undefined && linked === 'page'
+  const drawings = (mode === 'picture' && story ? story.drawings : []).map((one, i) => ({
+    ...one,
+    value: `drawing-${i}`,
+  }))
   const choices = [
     ...(story && mode !== 'link' ? [{ value: 'story', label: 'Story' }] : []),
+    ...drawings,
     ...subjects.map(({ id, label }) => ({ value: id, label })),
   ]
   const chosen = (choices.find(({ value }) => value === wanted) ?? choices[0])?.value ?? ''
@@ -144,6 +155,7 @@ function ShareChoices({
         <LinkPanel link={link(showSecrets)} showSecrets={showSecrets} frames={frames} />
       )}
       {story && chosen === 'story' && (mode === 'embed' ? <StoryEmbedPanel {...story} /> : story.picture)}
+      {drawings.map(({ value, picture }) => value === chosen && <Fragment key={value}>{picture}</Fragment>)}
       {mode === 'embed' && subject && <EmbedPanel key={chosen} subject={subject} showSecrets={showSecrets} />}
       {mode === 'picture' && subject && <PicturePanel subject={subject} />}
     </Dialog>

@@ -142,7 +142,6 @@ export const StateTable = ({
   </table>
 )
 
-export const formatLeader = (node: number): string => (node < 0 ? 'none' : `Broker ${node}`)
 export const formatList = (all: readonly (number | string)[]): string => all.join(', ') || 'none'
 
 /** Formats sorted numbers as ranges: `0 to 2, 5`. */

@@ -1,6 +1,7 @@
 /** Renders the cluster's state after a step. It gets plain data, so that captures and stories can share it. */
 import {
   errorName,
+  formatLeader,
   type PartitionRef,
   type ProducerView,
   type QuorumView,
@@ -14,7 +15,6 @@ import { Phrase } from '../../ui/phrase.tsx'
 import { GroupPart } from './group-part.tsx'
 import {
   Figures,
-  formatLeader,
   formatList,
   PartitionHeader,
   StatePart,

@@ -1,69 +1,17 @@
-/** One cell of the offset strip, and the words for what it holds. */
+/** One cell of the offset strip. */
 import { useContext } from 'react'
 import {
-  formatCount,
-  formatNumber,
+  describeCell,
+  DIVERGED_MEANING,
+  formatCellCount,
+  nameCell,
   type OffsetRange,
-  type RunKind,
+  regionOfCell,
+  splitCellLabel,
   type StripCell,
   visibleText,
 } from '../../../codec/index.ts'
 import { ShowSourceContext } from './state-value.tsx'
-
-const MAX_LINE_LETTERS = 7
-
-export const MEANINGS: Readonly<Record<RunKind, string>> = {
-  data: 'records',
-  committed: 'committed',
-  aborted: 'aborted',
-  open: 'in an open transaction',
-  undecided: 'transaction end not seen',
-  commit: 'commit marker',
-  abort: 'abort marker',
-  control: 'control batch',
-  removed: 'removed by compaction',
-  unseen: 'not seen',
-}
-const CELL_LABELS: Readonly<Partial<Record<StripCell['kind'], string>>> = {
-  committed: 'data',
-  undecided: 'data?',
-  unseen: '?',
-  removed: '–',
-}
-const WIDE_LABELS: typeof CELL_LABELS = {
-  commit: MEANINGS.commit,
-  abort: MEANINGS.abort,
-  undecided: 'end not seen',
-  unseen: MEANINGS.unseen,
-  removed: 'compacted',
-}
-export const DIVERGED = 'never copied to the new leader'
-const CONTROL_KINDS: readonly RunKind[] = ['commit', 'abort', 'control']
-
-export const formatOffsets = (first: number, end: number): string =>
-  end - first === 1 ? `Offset ${first}` : `Offsets ${first} to ${end - 1}`
-
-function describeCount(kind: RunKind, count: number): string {
-  if (kind === 'data') return formatCount(count, 'record')
-  if (kind === 'control') return formatCount(count, 'control record')
-  return CONTROL_KINDS.includes(kind) ? formatCount(count, MEANINGS[kind]) : `${formatNumber(count)} ${MEANINGS[kind]}`
-}
-
-/** `Offsets 0 to 99: 80 records, 20 removed by compaction`. */
-export function describeCell({ first, end, kind, holds, batches, producerId, label }: StripCell): string {
-  const parts =
-    kind !== 'fold' && kind !== 'data' && end - first === 1
-      ? [MEANINGS[kind]]
-      : Object.entries(holds).map(([contentKind, count]) => describeCount(contentKind as RunKind, count))
-  if (label !== undefined) parts.unshift(visibleText(label))
-  if (kind === 'fold') parts.push(formatCount(batches, 'batch', 'batches'))
-  if (producerId !== undefined && kind !== 'removed') parts.push(`producer ${producerId}`)
-  return `${formatOffsets(first, end)}: ${parts.join(', ')}`
-}
-
-const COMPACT_NUMBER = new Intl.NumberFormat('en', { notation: 'compact' })
-export const regionOf = (kind: StripCell['kind']): string =>
-  CONTROL_KINDS.includes(kind as RunKind) ? 'batch' : 'record'
 
 interface CellProps {
   readonly cell: StripCell
@@ -74,31 +22,25 @@ interface CellProps {
   readonly isDiverged?: boolean
 }
 
-export function Cell({ cell, onRange, selected, hasWideCells, isDiverged }: CellProps) {
+export function Cell({ cell, onRange, selected, hasWideCells = false, isDiverged }: CellProps) {
   const show = useContext(ShowSourceContext)
-  const { first, end, kind, location, holds, isChanged, isInferred, label } = cell
-  const text = [describeCell(cell), isInferred && 'inferred', isDiverged && DIVERGED].filter(Boolean).join(', ')
+  const { first, end, kind, location, isChanged, isInferred, label } = cell
+  const text = [describeCell(cell), isInferred && 'inferred', isDiverged && DIVERGED_MEANING].filter(Boolean).join(', ')
   const unfold = onRange && (() => onRange([first, end]))
   const open = kind === 'fold' ? unfold : location && show && (() => show(location.frame, undefined, location))
-  const count = kind === 'fold' ? end - first : (holds[kind] ?? 0)
+  const count = formatCellCount(cell)
   const props = {
     className: `strip-cell is-${kind}${isInferred ? ' is-inferred' : ''}`,
-    'data-region': regionOf(kind),
+    'data-region': regionOfCell(kind),
     title: text,
     'aria-current': (selected && first < selected[1] && selected[0] < end) || undefined,
     'aria-label': `${text}${isChanged ? ', changed' : ''}${kind === 'fold' && unfold ? '. Unfold' : ''}`,
     children: (
       <>
-        {label === undefined ? (
-          kind === 'fold' ? (
-            '…'
-          ) : (
-            ((hasWideCells ? WIDE_LABELS : CELL_LABELS)[kind] ?? kind)
-          )
-        ) : (
-          <RecordLabel text={visibleText(label)} />
-        )}
-        {end - first > 1 && <small>{`×${COMPACT_NUMBER.format(count)}`}</small>}
+        {label === undefined
+          ? nameCell(kind, hasWideCells)
+          : splitCellLabel(visibleText(label)).map((line, i) => <span key={i}>{line}</span>)}
+        {count !== undefined && <small>{count}</small>}
       </>
     ),
   }
@@ -111,10 +53,4 @@ export function Cell({ cell, onRange, selected, hasWideCells, isDiverged }: Cell
       {open ? <button type="button" onClick={open} {...props} /> : <span role="img" {...props} />}
     </li>
   )
-}
-
-/** Renders a record's label in at most two lines, with the break after the first word or the key. */
-function RecordLabel({ text }: { readonly text: string }) {
-  const at = text.length > MAX_LINE_LETTERS ? text.search(/[ =@-]/) + 1 : 0
-  return [text.slice(0, at), text.slice(at)].map((line, i) => line !== '' && <span key={i}>{line}</span>)
 }

@@ -11,30 +11,24 @@
  */
 import { useEffect, useRef } from 'react'
 import {
+  copiedKind,
+  DIVERGED_MEANING,
+  formatOffsets,
+  formatReplica,
   type Known,
+  locateOffset,
   type OffsetRange,
   type OffsetStrip,
-  type RunKind,
+  regionOfCell,
   type StripCell,
+  stripParts,
   visibleText,
 } from '../../../codec/index.ts'
 import { Phrase } from '../../ui/phrase.tsx'
-import { Figures, formatLeader, formatList, StateValueView } from './state-value.tsx'
-import { Cell, describeCell, DIVERGED, formatOffsets, MEANINGS, regionOf } from './strip-cell.tsx'
+import { Figures, formatList, StateValueView } from './state-value.tsx'
+import { Cell } from './strip-cell.tsx'
 import './state.css'
 import './strip.css'
-
-/** With more compacted batches than this, one note replaces their separate notes. */
-const MAX_COMPACTION_NOTES = 3
-
-const TRANSACTIONAL_KINDS: readonly StripCell['kind'][] = [
-  'committed',
-  'aborted',
-  'open',
-  'undecided',
-  'commit',
-  'abort',
-]
 
 const LABEL_WIDTH = 72
 const MIN_CELL_WIDTH = 39
@@ -43,16 +37,6 @@ const MAX_CELLS = 24
 export function countStripCells(width: number, minCellWidth?: number): number {
   const cells = minCellWidth ? width / minCellWidth : (width - LABEL_WIDTH) / (width > 700 ? 60 : MIN_CELL_WIDTH)
   return Math.min(MAX_CELLS, Math.floor(cells))
-}
-
-/** The position of an offset, in cells from the left edge; undefined if it is outside the strip. */
-function locate(cells: readonly StripCell[], offset: number): number | undefined {
-  const at = cells.findIndex(({ first, end }) => first <= offset && offset <= end)
-  if (at < 0) return undefined
-  const { first, end } = cells[at]!
-  const fraction = (offset - first) / (end - first)
-  // An offset inside a cell stays away from the cell's edges, which stand for other offsets.
-  return at + (fraction === 0 || fraction === 1 ? fraction : 0.15 + 0.7 * fraction)
 }
 
 /**
@@ -102,54 +86,27 @@ export function OffsetStripView({
     if (hasMoved.current) root.current?.querySelector<HTMLElement>('.strip-cells')?.focus()
     hasMoved.current = false
   }, [shown])
-  const hasTransactions = cells.some(({ kind }) => TRANSACTIONAL_KINDS.includes(kind))
-  const { lastStableOffset, highWatermark, logStartOffset } = strip
-  // A lower value that was seen before the high watermark moved is out of date, not a sign of a transaction.
-  const isOutdated = (lastStableOffset?.frame ?? -1) < (highWatermark?.frame ?? -1)
-  const isStable = !hasTransactions && (isOutdated || lastStableOffset?.value === highWatermark?.value)
-  const isAlone = strip.isr?.value.length === 1 && followers.length === 0 && strip.leader?.before === undefined
-  // The metadata log is replicated among controllers too.
-  const formatNode = (node: number): string =>
-    strip.topic === '__cluster_metadata' && node >= 0 ? `Node ${node}` : formatLeader(node)
+  const { pins, unknown, showsLeadership, columns, legend, hasDiverged, cellNotes, compactionNote } = stripParts(
+    strip,
+    isBrief,
+  )
+  const formatNode = (node: number): string => formatReplica(strip, node)
   const leadership = {
     Leader: (!isInFiles || leader) && <StateValueView of={leader} format={formatNode} />,
     Epoch: strip.leaderEpoch && <StateValueView of={strip.leaderEpoch} />,
     ISR: strip.isr && <StateValueView of={strip.isr} format={formatList} />,
   }
   if (hidesLog) return <Figures figures={leadership} />
-  const bounds = [
-    [isInFiles ? 'end of these files' : 'log end offset', strip.logEndOffset],
-    [isInFiles ? 'checkpointed high watermark' : 'high watermark', strip.highWatermark],
-    ['last stable offset', isBrief && isStable ? undefined : strip.lastStableOffset],
-  ] as const
-  const hasDeleted = (logStartOffset?.value ?? 0) > (cells[0]?.first ?? Infinity)
-  const start = ['deleted before', hasDeleted ? logStartOffset : undefined] as const
-  const pins = [...bounds, start].flatMap(([name, known]) =>
-    known ? { name, known, at: locate(cells, known.value) } : [],
-  )
   // Near the left edge a label goes to the right of its line, and must pass above the others.
   const minLabelCells = isInFiles || cells.length <= 2 ? 2.5 : 1.5
   const drawn = [
     ...pins.filter(({ at = Infinity }) => at < minLabelCells).reverse(),
     ...pins.filter(({ at = -1 }) => at >= minLabelCells),
   ]
-  const openAt = firstOpen === undefined ? undefined : locate(cells, firstOpen)
-  const unknown = isInFiles || isBrief ? [] : bounds.filter(([, known]) => !known).map(([name]) => name)
-  const kinds = new Set(cells.flatMap(({ kind }) => (kind === 'fold' ? [] : kind)))
-  if (isBrief && kinds.size === 1) kinds.delete('data')
-  const compacted = cells.filter(({ kind, holds }) => kind !== 'fold' && kind !== 'removed' && holds.removed)
-  const hasManyCompacted = compacted.length > MAX_COMPACTION_NOTES
-  const folds = range
-    ? []
-    : cells.filter((cell) => cell.kind === 'fold' || (!hasManyCompacted && compacted.includes(cell)))
-  const meaningOf = (kind: RunKind): string =>
-    kind === 'open' && isInFiles ? 'open at the end of these files' : MEANINGS[kind]
-  const formerLogs = followers.flatMap(({ formerLog }) => formerLog ?? [])
-  const columns = Math.max(1, cells.length, ...formerLogs.map((log) => log.cells.length))
-  const hasDiverged = formerLogs.some((log) => log.cells.some(({ first }) => first >= log.divergesAt))
+  const openAt = firstOpen === undefined ? undefined : locateOffset(cells, firstOpen)
   return (
     <div ref={root} className="strip" data-number={toBits(columns)}>
-      {((isBrief ? !isAlone : !isInFiles || leader) || drawn.length < pins.length) && (
+      {(showsLeadership || drawn.length < pins.length) && (
         <Figures
           figures={{
             ...leadership,
@@ -229,23 +186,23 @@ export function OffsetStripView({
         <p className="state-note">{`${strip.omittedConsumers} more consumers are not shown.`}</p>
       )}
       <ul className="strip-legend" aria-hidden>
-        {[...kinds].map((kind) => (
+        {legend.map(({ kind, meaning }) => (
           <li key={kind}>
-            <i data-region={regionOf(kind)} className={`strip-cell is-${kind}`} /> {meaningOf(kind)}
+            <i data-region={regionOfCell(kind)} className={`strip-cell is-${kind}`} /> {meaning}
           </li>
         ))}
         {hasDiverged && (
           <li className="is-diverged">
-            <i className="strip-cell" /> {DIVERGED}
+            <i className="strip-cell" /> {DIVERGED_MEANING}
           </li>
         )}
       </ul>
-      {folds.map((cell) => (
-        <p key={cell.first} className="state-note" aria-hidden>{`${describeCell(cell)}.`}</p>
+      {cellNotes.map((note) => (
+        <p key={note} className="state-note" aria-hidden>
+          {note}
+        </p>
       ))}
-      {hasManyCompacted && (
-        <p className="state-note">{`Compaction has removed offsets from ${compacted.length} of the batches shown.`}</p>
-      )}
+      {compactionNote !== undefined && <p className="state-note">{compactionNote}</p>}
       {unknown.length > 0 && <p className="state-note">{`Unknown: ${unknown.join(', ')}.`}</p>}
     </div>
   )
@@ -268,11 +225,11 @@ const Follower = ({ name, cells, logEndOffset, highWatermark, formerLog }: Follo
         </ol>
       ) : (
         <div className="strip-cells" aria-hidden>
-          {cells.map(({ first, end, kind }) => (
+          {cells.map((cell) => (
             <i
-              key={first}
-              data-region={regionOf(kind)}
-              className={`strip-cell is-${end <= logEndOffset.value ? kind : first < logEndOffset.value ? 'fold' : 'missing'}`}
+              key={cell.first}
+              data-region={regionOfCell(cell.kind)}
+              className={`strip-cell is-${copiedKind(cell, logEndOffset.value)}`}
             />
           ))}
         </div>
@@ -293,7 +250,7 @@ interface PositionProps {
 }
 
 function Position({ name, known, cells }: PositionProps) {
-  const at = locate(cells, known.value)
+  const at = locateOffset(cells, known.value)
   const isLeft = at !== undefined && at > Math.max(1.5, cells.length / 2)
   return (
     <div className={`strip-position ${at === undefined ? 'is-outside' : ''}`} data-number={toBits(8 * (at ?? 0))}>

@@ -35,3 +35,23 @@ it('Share in the top bar has the link to the step, and its frame as a picture', 
   expect(dialog.getByRole<HTMLInputElement>('textbox', { name: 'Link' }).value).toMatch(/learn\/group\/#assign$/)
   expect(dialog.getByRole('button', { name: 'Picture' })).toBeDefined()
 })
+
+it.each([
+  ['transaction/#marker', ['Story', 'Partition payments-0']],
+  ['group/#assign', ['Story']],
+  ['transaction/#end', []],
+])('Picture offers the partition of %s if that draws one, and Embed does not', async (step, offered) => {
+  const user = await renderApp(`learn/${step}`)
+  await waitFor(() => find(`#${step.split('#')[1]!}.is-current`))
+  await clickAndLoad(screen.getByRole('button', { name: 'Share' }))
+  const choices = () =>
+    findAll('[aria-label="What to share"] button').filter((one) => /^(Story|Partition)/.test(one.title))
+  await user.click(await screen.findByRole('button', { name: 'Picture' }))
+  expect(choices().map(({ title }) => title)).toEqual(offered)
+  if (offered.length < 2) return
+  await user.click(choices()[1]!)
+  expect(find('.share-preview').textContent).toContain('last stable offset 3')
+  await user.click(screen.getByRole('button', { name: 'Embed' }))
+  expect(choices().map(({ title }) => title)).toEqual(['Story'])
+  expect(screen.getByRole<HTMLInputElement>('textbox', { name: 'Code' }).value).toContain('?embed#marker')
+})

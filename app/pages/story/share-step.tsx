@@ -1,8 +1,8 @@
-/** Shares a step of a story: as a link, an embed or a picture of the diagram so far. Its frames can be shared too. */
+/** Shares a step of a story: as a link, an embed or a picture of the diagram so far, of its partitions or of its frames. */
 import { useState } from 'react'
-import { type Diagram, type Lane, withStepTexts, withUsedLanes } from '../../../codec/index.ts'
+import { type Diagram, type Lane, visibleText, withStepTexts, withUsedLanes } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
-import { DiagramPicture } from '../../features/share/diagram-picture.tsx'
+import { DiagramPicture, StripPicture } from '../../features/share/diagram-picture.tsx'
 import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { closeShare } from '../../features/share/use-share.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
@@ -26,9 +26,14 @@ interface ShareStepProps {
 export function ShareStep({ title, variant: { lanes, steps, recording }, at }: ShareStepProps) {
   const step = steps[at - 1]
   const [diagram] = useState(() => drawSteps(lanes, step ? steps.slice(0, at) : steps))
-  const picture = (
-    <DiagramPicture name={step ? `${recording}-${step.id}` : recording} diagram={diagram} caption={title} />
-  )
+  const name = step ? `${recording}-${step.id}` : recording
+  const picture = <DiagramPicture name={name} diagram={diagram} caption={title} />
+  const drawings = (step?.state ?? [])
+    .filter((section) => section.kind === 'strip')
+    .map((strip) => ({
+      label: `Partition ${visibleText(strip.name)}`,
+      picture: <StripPicture name={`${name}-${strip.name}`} strip={strip} caption={step!.title} />,
+    }))
   const [shown] = useState(() =>
     (step?.frames ?? []).map((frame, i) => ({
       document: createByteDocument({ id: `shared-${i}`, ...sourceOf(frame) }),
@@ -42,7 +47,7 @@ export function ShareStep({ title, variant: { lanes, steps, recording }, at }: S
       shown={shown}
       link={() => ({ href: currentUrl().href, what })}
       onClose={closeShare}
-      story={{ title, what, href: embedUrl.href, picture }}
+      story={{ title, what, href: embedUrl.href, picture, drawings }}
       canPresent={false}
     />
   )

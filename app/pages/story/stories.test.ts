@@ -2,8 +2,9 @@
 // @module-tag slow
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { errorName, getApi, rowText } from '../../../codec/index.ts'
+import { errorName, getApi, rowText, stripPicture } from '../../../codec/index.ts'
 import { CONDITIONS } from '../../../codec/testdata/conditions.ts'
+import { listPictureFaults, listTexts } from '../../../codec/testdata/picture-faults.ts'
 import { resolveStory, STORIES } from '../../../scripts/stories/load-stories.ts'
 import { unitsOfKind } from '../../text/course.ts'
 import { GLOSSARY, termId } from '../../text/reference/glossary.ts'
@@ -40,6 +41,16 @@ describe.each(STORIES.flatMap(({ id, variants }) => variants.map((one) => [`${id
         texts.push(title, text)
       }
       expect(texts.filter((text) => /[{}]|undefined|NaN/.test(text))).toEqual([])
+    })
+
+    it('has a picture of each partition, with all its labels whole and apart', async () => {
+      for (const { id, state } of (await resolveStory(name)).steps)
+        for (const strip of state.filter((section) => section.kind === 'strip')) {
+          const picture = stripPicture(strip)
+          expect(listPictureFaults(picture), id).toEqual([])
+          const letters = listTexts(picture).join('').replaceAll(' ', '')
+          for (const { label = '' } of strip.cells) expect(letters, id).toContain(label.replaceAll(' ', ''))
+        }
     })
 
     it('points at nothing that a slide leaves out or puts elsewhere', () => {

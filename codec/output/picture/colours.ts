@@ -5,6 +5,12 @@ import type { Region } from '../../layout/shape.ts'
 export const THEMES = ['light', 'dark', 'both'] as const
 export type Theme = (typeof THEMES)[number]
 
+/** The choices for a drawing of a sequence or of a partition. */
+export interface DrawingOptions {
+  readonly theme?: Theme
+  readonly caption?: string
+}
+
 export interface Colours {
   readonly paper: string
   readonly ink: string

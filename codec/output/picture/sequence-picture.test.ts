@@ -91,3 +91,21 @@ it.each([1, 3, 500])('shows all of a note of %i sentences, and its time once', (
   )
   expect(texts.slice(diagram.lanes.length).join(' ')).toBe(`1.500 s ${title}`)
 })
+
+it.each([1, 3, 500])('shows a label of %i partitions up to its offset, above its arrow', (count) => {
+  const text = Array.from({ length: count }, (_, i) => `shipments-international-${i}, 1 record`).join('; ')
+  const rows = [arrow({ from: 0, to: 1, request: label(text), response: label('BaseOffset 7') })]
+  const { shapes, height } = sequencePicture({ lanes: diagram.lanes, rows })
+  const texts = shapes.filter((one) => 'text' in one).slice(diagram.lanes.length + 1)
+  expect(texts.map((one) => one.more?.text ?? one.text).join(' ')).toBe(`${text} → BaseOffset 7`)
+  expect(texts.at(-1)!.y).toBeLessThan(shapes.findLast((one) => 'path' in one)!.y)
+  expect(height === sequencePicture({ lanes: diagram.lanes, rows: [arrow({ from: 0, to: 1 })] }).height).toBe(
+    count === 1,
+  )
+})
+
+it('shows all of a name in the caption that is wider than the picture', () => {
+  const name = 'grüppe.'.repeat(30)
+  const { shapes } = sequencePicture({ lanes: diagram.lanes, rows: [] }, { caption: `Group ${name}` })
+  expect(shapes.flatMap((one) => ('text' in one ? one.text : [])).join('')).toContain(name)
+})

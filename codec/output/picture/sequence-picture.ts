@@ -10,7 +10,7 @@ import {
   type Lane,
   type SequenceRow,
 } from '../../analysis/sequence/diagram.ts'
-import { COLOURS, type Colours, darkColours, type Theme } from './colours.ts'
+import { COLOURS, type Colours, darkColours, type DrawingOptions } from './colours.ts'
 import {
   type PictureBox,
   fittingText,
@@ -20,11 +20,6 @@ import {
   textLines,
   textWidth,
 } from './shapes.ts'
-
-export interface SequencePictureOptions {
-  readonly theme?: Theme
-  readonly caption?: string
-}
 
 const MARGIN = 20
 const TIME_WIDTH = 64
@@ -43,6 +38,8 @@ const NAME = { font: 'sans', size: 13, isBold: true } as const
 const LABEL = { font: 'sans', size: 13 } as const
 const ROLE = { font: 'sans', size: 12 } as const
 const TIME = { font: 'mono', size: 11 } as const
+/** What each further line of a long label adds to its row. */
+const LABEL_LINE = 16
 const CAPTION_LINE = 20
 
 interface Sheet {
@@ -72,6 +69,12 @@ const measureLabel = (row: SequenceRow): number =>
     ? textWidth(row.title, LABEL)
     : textWidth(titleOf(row), NAME) + textWidth(` ${valuesText(row)}`, LABEL)
 
+/** A label's title, and the lines of its values, of which the first follows the title. No value is left out. */
+function wrapLabel(row: ArrowRow, width: number): { readonly title: string; readonly lines: readonly string[] } {
+  const title = fittingText(titleOf(row), width, NAME)
+  return { title, lines: textLines(valuesText(row), width, LABEL, textWidth(title, NAME) + textWidth(' ', LABEL)) }
+}
+
 /** The gap for a row's label, if possible between a client and a broker. Gap n is to the left of lane n. */
 function findGap(lanes: readonly Lane[], row: SequenceRow): number {
   const ends = row.kind === 'fold' ? [0, Math.max(1, lanes.length - 1)] : [row.from, row.to]
@@ -89,7 +92,7 @@ function wrapFold(row: SequenceRow): SequenceRow[] {
 
 export function sequencePicture(
   { lanes, rows: unwrapped, hasRoles = false }: Diagram,
-  { theme = 'light', caption = '' }: SequencePictureOptions = {},
+  { theme = 'light', caption = '' }: DrawingOptions = {},
 ): Picture {
   const rows = unwrapped.flatMap(wrapFold)
   const colours = COLOURS[theme === 'both' ? 'light' : theme]
@@ -107,7 +110,12 @@ export function sequencePicture(
   const x = pitches.map((pitch, lane) => Math.round(gapStart(lane) + gaps[lane]! + pitch / 2))
   const width = gapStart(lanes.length) + gaps.at(-1)! + MARGIN
   const top = MARGIN + HEAD_HEIGHT + (hasRoles ? ROLE_HEIGHT : 0)
-  const bottom = top + rows.length * ROW_HEIGHT
+  const rowTops = [top]
+  for (const row of rows) {
+    const moreLines = row.kind === 'fold' ? 0 : wrapLabel(row, gaps[findGap(lanes, row)]!).lines.length - 1
+    rowTops.push(rowTops.at(-1)! + ROW_HEIGHT + moreLines * LABEL_LINE)
+  }
+  const bottom = rowTops.at(-1)!
   const captionLines = caption.trim() === '' ? [] : textLines(visibleText(caption), width - 2 * MARGIN, LABEL)
   const height = bottom + captionLines.length * CAPTION_LINE + MARGIN
   const shapes: PictureShape[] = [
@@ -136,9 +144,9 @@ export function sequencePicture(
     ...rows.flatMap((row, i): PictureShape[] => {
       const gap = findGap(lanes, row)
       const sheet = { colours, x, labelStart: gapStart(gap), labelWidth: gaps[gap]! }
-      const y = top + (i + 1) * ROW_HEIGHT - ARROW_BOTTOM
+      const y = rowTops[i + 1]! - ARROW_BOTTOM
       const bars = row.bars.map(({ lane, slot, part }): PictureBox => {
-        const [from, to] = [part === 'start' ? y : y + ARROW_BOTTOM - ROW_HEIGHT, part === 'end' ? y : y + ARROW_BOTTOM]
+        const [from, to] = [part === 'start' ? y : rowTops[i]!, part === 'end' ? y : y + ARROW_BOTTOM]
         const fill = colours.regions.request.prefix
         return { x: x[lane]! - BAR_WIDTH / 2 + slot * BAR_PITCH, y: from, width: BAR_WIDTH, height: to - from, fill }
       })
@@ -154,7 +162,7 @@ export function sequencePicture(
                 fill: colours.dim,
               },
             ]
-      const pause = row.pause === undefined ? [] : drawPause(colours, row.pause, top + i * ROW_HEIGHT, width)
+      const pause = row.pause === undefined ? [] : drawPause(colours, row.pause, rowTops[i]!, width)
       return [...pause, ...bars, ...time, ...(row.kind === 'fold' ? drawFold(sheet, row, y) : drawArrow(sheet, row, y))]
     }),
     ...captionLines.map((text, i): Text => ({
@@ -214,8 +222,9 @@ function drawArrow({ colours, x, labelStart, labelWidth }: Sheet, row: ArrowRow,
   const [min, length] = [Math.min(start, stop), Math.abs(stop - start)]
   const dashes = Array.from({ length: Math.ceil(length / 8) }, (_, i) => `M${min + 8 * i} ${y}h5v1h-5z`).join('')
   const cross = `M${stop - 5} ${y - 4}l1 -1l9 10l-1 1zM${stop + 4} ${y - 5}l1 1l-9 10l-1 -1z`
-  const title = fittingText(titleOf(row), labelWidth, NAME)
-  const values = fittingText(valuesText(row), labelWidth - textWidth(title, NAME), LABEL)
+  const { title, lines } = wrapLabel(row, labelWidth)
+  const [values = '', ...moreLines] = lines
+  const baseline = y - 5 - moreLines.length * LABEL_LINE
   // A loop crosses no gap, so a line leads to it from its label.
   const leader = { x: labelStart, y, width: min - TIP - labelStart, height: 1, fill: colours.regions.frame.prefix }
   return [
@@ -236,10 +245,17 @@ function drawArrow({ colours, x, labelStart, labelWidth }: Sheet, row: ArrowRow,
       ...NAME,
       text: title,
       x: labelStart,
-      y: y - 5,
+      y: baseline,
       fill: isResponse ? colours.dim : colours.ink,
       isBold: !isResponse,
       ...(values !== '' && { more: { text: values, fill: region.text } }),
     },
+    ...moreLines.map((text, i) => ({
+      ...LABEL,
+      text,
+      x: labelStart,
+      y: baseline + (i + 1) * LABEL_LINE,
+      fill: region.text,
+    })),
   ]
 }

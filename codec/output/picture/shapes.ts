@@ -67,6 +67,8 @@ const WIDTHS: readonly (readonly [characters: RegExp, width: number])[] = [
   [/[ -~]/, 0.64],
 ]
 const BOLD = 1.1
+/** A sum of widths depends a little on its order. */
+const ROUNDING = 1e-6
 /** The width of a byte in monospaced type; other characters can come from a wider typeface. */
 export const MONO = 0.602
 
@@ -93,13 +95,29 @@ export function fittingText(text: string, width: number, style: Pick<Text, 'font
   return fitting === '' ? '' : `${fitting.trimEnd()}…`
 }
 
-/** Wraps the text to this width. Words that are too long for a line are truncated. */
-export function textLines(text: string, width: number, style: Pick<Text, 'font' | 'size' | 'isBold'>): string[] {
-  const lines: string[] = []
-  for (const word of text.split(/\s+/)) {
-    const longer = `${lines.at(-1) ?? ''} ${word}`.trimStart()
-    if (lines.length > 0 && textWidth(longer, style) <= width) lines[lines.length - 1] = longer
-    else lines.push(fittingText(word, width, style))
+/** Wraps the text to this width, of which the first line lacks `indent`. A word that is too long for a line is broken. */
+export function textLines(
+  text: string,
+  width: number,
+  style: Pick<Text, 'font' | 'size' | 'isBold'>,
+  indent = 0,
+): string[] {
+  const lines = ['']
+  let used = indent
+  const breakLine = (): void => {
+    lines.push('')
+    used = 0
+  }
+  for (const word of text.trim().split(/\s+/)) {
+    const spaced = lines.at(-1) === '' ? word : ` ${word}`
+    const fits = used + textWidth(spaced, style) <= width + ROUNDING
+    if (!fits && used > 0) breakLine()
+    for (const letter of fits ? spaced : word) {
+      const own = textWidth(letter, style)
+      if (!fits && used > 0 && used + own > width) breakLine()
+      lines.push(lines.pop()! + letter)
+      used += own
+    }
   }
   return lines
 }

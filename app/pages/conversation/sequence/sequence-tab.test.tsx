@@ -1,9 +1,11 @@
 import { File as NodeFile } from 'node:buffer'
 import { readFileSync } from 'node:fs'
-import { fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it } from 'vitest'
+import { captureConversation } from '../../../features/conversation/conversation-store.ts'
 import { openCapture } from '../../../testing/open-capture.ts'
 import { choose, clickAndLoad, find, findAll, renderApp, textOf } from '../../../testing/render-app.tsx'
+import { watchDownloads } from '../../../testing/watch-downloads.ts'
 import { SequenceMenus, SequenceTab } from './lazy-sequence.ts'
 
 const steps = (): string[] => findAll('.sequence-rows li > span').map(textOf)
@@ -61,6 +63,8 @@ it('keeps the step in the URL, down to the side of its exchange', async () => {
   await user.click(stepWith('JoinGroup response'))
   await waitFor(() => expect(search().get('exchange')).not.toBeNull())
   const [step, exchange] = [current(), search().get('exchange')!]
+  // As after a reload. A file that is opened over one of its name inherits nothing.
+  act(() => captureConversation.close())
   await openRebalance(`&exchange=${exchange}`)
   await waitFor(() => expect(current()).toBe(step))
 })
@@ -159,4 +163,18 @@ it('draws a paste, and leads back to its frames', async () => {
   await waitFor(() => expect(find('[aria-current=step]').getAttribute('value')).toBe('2'))
   await user.click(await screen.findByRole('button', { name: 'Open the whole frame: ApiVersions response' }))
   await waitFor(() => find('[data-path="body.ApiKeys"][aria-selected=true]'))
+})
+
+it.each([
+  ['', '', 'sequence.svg'],
+  ['group:shipping', 'Group shipping', 'sequence-group-shipping.svg'],
+  ['partition:orders-1', 'Partition orders-1', 'sequence-partition-orders-1.svg'],
+])('the picture that follows “%s” says so, and so does its file', async (follow, caption, file) => {
+  const user = await openRebalance(`&follow=${follow}`)
+  await clickAndLoad(screen.getByRole('button', { name: 'Share' }))
+  expect((await screen.findByLabelText<HTMLInputElement>('Caption')).value).toBe(caption)
+  expect(textOf(find('.share-preview'))).toContain(caption)
+  const saved = watchDownloads()
+  await user.click(screen.getByRole('button', { name: 'Save SVG' }))
+  expect(saved).toEqual([file])
 })

@@ -1,6 +1,15 @@
 /** Shares the diagram of the Sequence tab, or a range of its steps: as a picture, or as Mermaid text. */
 import { useEffect, useState } from 'react'
-import { type Diagram, formatNumber, MAX_EXPORTED_ROWS, withUsedLanes } from '../../../../codec/index.ts'
+import {
+  capitalise,
+  type Diagram,
+  formatNumber,
+  MAX_EXPORTED_ROWS,
+  parseFollowed,
+  visibleText,
+  withUsedLanes,
+} from '../../../../codec/index.ts'
+import { useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { Phrase } from '../../../ui/phrase.tsx'
 import type { SequenceState } from '../../../workers/conversation/sequence-run.ts'
 import { useSequenceControl, useStepRange } from './sequence-store.ts'
@@ -18,6 +27,7 @@ interface ShareSequenceProps {
 export function ShareSequence({ sequence, onClose }: ShareSequenceProps) {
   const { count, step } = sequence
   const control = useSequenceControl()
+  const followed = parseFollowed(useConversationState((open) => open.follow))
   const selected = step?.index ?? 0
   const [start, end] =
     useStepRange(sequence) ??
@@ -43,7 +53,8 @@ export function ShareSequence({ sequence, onClose }: ShareSequenceProps) {
   return (
     <ShareDiagram
       title="Share the sequence"
-      name="sequence"
+      name={followed ? `sequence-${followed.kind}-${followed.name}` : 'sequence'}
+      caption={followed && `${capitalise(followed.kind)} ${visibleText(followed.name)}`}
       diagram={problem === undefined ? diagram : undefined}
       onClose={onClose}
     >
