@@ -80,7 +80,7 @@ class Sheet {
     this.right = Math.max(this.right, x + textWidth(text, style) / (style.isCentred ? 2 : 1))
   }
 
-  writeName(name: string, role: string, middle: number): void {
+  writeName([name, role]: readonly [name: string, role: string], middle: number): void {
     this.write(fittingText(name, MAX_NAME_WIDTH, NAME), MARGIN, middle + (role === '' ? 5 : -1), NAME)
     if (role !== '') this.write(role, MARGIN, middle + 13, SMALL, this.colours.dim)
   }
@@ -174,7 +174,7 @@ function drawLeader(sheet: Sheet, { cells }: OffsetStrip, { pins }: StripParts, 
     sheet.y += LINE
   }
   sheet.y = cells.length === 0 ? sheet.y : top
-  sheet.writeName(...names.leader, sheet.y + CELL_HEIGHT / 2)
+  sheet.writeName(names.leader, sheet.y + CELL_HEIGHT / 2)
   if (cells.length === 0) sheet.write('No records were seen.', sheet.xOf(0), sheet.y + 29, LABEL, colours.dim)
   for (const [column, cell] of cells.slice(band.first, band.end).entries()) {
     sheet.write(offsetOf(cell), sheet.xOf(column + 0.5), top - 6, { ...OFFSET, isCentred: true }, colours.dim)
@@ -187,7 +187,7 @@ function drawLeader(sheet: Sheet, { cells }: OffsetStrip, { pins }: StripParts, 
 function drawFollowers(sheet: Sheet, { cells, followers }: OffsetStrip, names: Names, band: Band): void {
   for (const [i, { logEndOffset, highWatermark, formerLog }] of followers.entries()) {
     const height = formerLog ? CELL_HEIGHT : COPY_HEIGHT
-    sheet.writeName(...names.followers[i]!, sheet.y + height / 2)
+    sheet.writeName(names.followers[i]!, sheet.y + height / 2)
     for (const [column, cell] of (formerLog?.cells ?? cells).slice(band.first, band.end).entries())
       if (!formerLog) sheet.drawBox(copiedKind(cell, logEndOffset.value), column, height)
       else sheet.drawCell(cell, cell.first >= formerLog.divergesAt ? 'diverged' : cell.kind, column)
@@ -210,7 +210,7 @@ function drawConsumers(sheet: Sheet, { cells, consumers }: OffsetStrip, names: N
         : []
     })
     if (marks.length === 0) continue
-    sheet.writeName(...names.consumers[i]!, sheet.y + 13)
+    sheet.writeName(names.consumers[i]!, sheet.y + 13)
     for (const { text, at } of marks) {
       const [start, y] = [sheet.xOf(0), sheet.y + 18]
       const x = at === undefined ? start : sheet.xOf(at - band.first)
