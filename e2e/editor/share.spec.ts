@@ -159,19 +159,25 @@ test('on a phone, an embed shows its last row, and a long one keeps its type and
   for (const [api, query, fits] of [
     ['ApiVersions', '?v=0', true],
     ['Heartbeat', '?v=4&values=example', true],
+    ['Heartbeat', '?v=4&side=response', true],
+    ['Produce', '?v=9&values=example&side=response&at=body.Responses[0]', true],
     ['Produce', '?v=9&values=example', false],
   ] as const) {
     await page.setViewportSize({ width: 1280, height: 720 })
     await openApi(page, api, query)
-    await share(page, 'Embed')
+    await share(page, 'Embed', ...(query.endsWith(']') ? ['Responses[0]'] : []))
     const code = await dialog(page).getByRole('textbox', { name: 'Code' }).inputValue()
     await page.setViewportSize({ width: 390, height: 720 })
     await withArticle(code, async (url) => {
       await page.goto(url)
       const frame = page.frameLocator('iframe')
-      await expect(frame.locator('main.embed')).toContainText('correlation_id')
-      const scrolls = () => frame.locator('html').evaluate((html) => html.scrollHeight > html.clientHeight)
-      await expect.poll(scrolls, api).toBe(!fits)
+      await expect(frame.locator('.field').first()).toBeVisible()
+      const isLastRowShown = () =>
+        frame.locator('main').evaluate((main) => {
+          const boxOf = (selector: string) => main.querySelector(selector)!.getBoundingClientRect()
+          return boxOf('.fields').bottom <= boxOf('footer').top + 1
+        })
+      await expect.poll(isLastRowShown, `${api} ${query}`).toBe(fits)
       if (!fits) await expect(frame.locator('.fields')).toHaveCSS('font-size', '13px')
     })
   }

@@ -9,12 +9,23 @@ const COLUMN_WIDTH_PX = 640
 /** The usual size comes first. A frame that fits at none of these keeps that, and scrolls. */
 const SIZES = ['', '12px', '11px', '10px', '9px']
 
+const measureWhole = (embed: HTMLElement): number => embed.offsetHeight
+
+/** The legend can scroll away behind the footer. */
+function measureWithoutLegend(embed: HTMLElement): number {
+  const last = embed.querySelector('.field-details') ?? embed.querySelector('.fields') ?? embed
+  const footer = embed.querySelector('footer')?.offsetHeight ?? 0
+  return last.getBoundingClientRect().bottom - embed.getBoundingClientRect().top + footer
+}
+
 function fit(embed: HTMLElement, viewport: HTMLElement): void {
-  const fits = (size: string): boolean => {
-    embed.style.setProperty('--fields-size', size)
-    return embed.offsetHeight <= viewport.clientHeight
-  }
-  if (viewport.offsetWidth >= COLUMN_WIDTH_PX || !SIZES.some(fits)) embed.style.removeProperty('--fields-size')
+  if (viewport.offsetWidth < COLUMN_WIDTH_PX)
+    for (const measure of [measureWhole, measureWithoutLegend])
+      for (const size of SIZES) {
+        embed.style.setProperty('--fields-size', size)
+        if (measure(embed) <= viewport.clientHeight) return
+      }
+  embed.style.removeProperty('--fields-size')
 }
 
 /** `findViewport` gives the element that scrolls. Clicks and edits do not fit again, so no field moves under the pointer. */

@@ -33,7 +33,7 @@ function EncryptedNote({ count }: { readonly count: number }) {
   const advice =
     keyLogs.length === 0
       ? '. Drop a key log (SSLKEYLOGFILE) here to decrypt.'
-      : ` in ${tried}. Each connection has its own keys, so add the key log of the run that was captured.`
+      : ` in ${tried}. Add the key log of the run that was captured.`
   return (
     <p className="action-note">
       <Phrase as="span">
