@@ -1,5 +1,5 @@
 /** Opens a recording on the capture page, for component tests. */
-import { act, waitFor } from '@testing-library/react'
+import { act, cleanup, waitFor } from '@testing-library/react'
 import { onTestFinished, vi } from 'vitest'
 import { captureConversation } from '../features/conversation/conversation-store.ts'
 import { openFiles } from '../features/conversation/open-files.ts'
@@ -9,6 +9,9 @@ const isOpenCall = (message: unknown): boolean => (message as { path?: string[] 
 
 /** `file` is a File of Node, named test.pcap. `expectShown` throws until the page is ready. */
 export async function openCapture(file: File, query: string, expectShown: () => unknown) {
+  // As after a reload, no file is open. The URL's view would count as that file's.
+  cleanup()
+  captureConversation.close()
   const user = await renderApp(`?capture=test.pcap&${query}`)
   onTestFinished(() => captureConversation.close())
   // The files of happy-dom cannot be streamed, and those of Node lose their name on the way to a worker.

@@ -132,12 +132,10 @@ test('Decompress shows the records of the whole frame', async () => {
   expect(await within(document.getElementById('frame')!).findAllByText('"ping"')).toHaveLength(3)
 })
 
-test.each([
-  ['Units', 0],
-  ['Steps', 1],
-])('Next unit in the navigation %s marks %i units as done', async (name, doneCount) => {
+// e2e/learn/course.spec.ts scrolls to the end, which needs a layout.
+test('Next unit at the top of a lesson does not mark it as done', async () => {
   const user = await renderApp('learn/classic/')
-  await user.click(within(await screen.findByRole('navigation', { name })).getByText('Next unit'))
+  await user.click(within(await screen.findByRole('navigation', { name: 'Units' })).getByText('Next unit'))
   await waitFor(() => expect(heading()).toBe('Tagged fields'))
-  expect(readCourseProgress()).toMatchObject({ doneCount })
+  expect(readCourseProgress()).toMatchObject({ doneCount: 0 })
 })
