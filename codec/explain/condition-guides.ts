@@ -1,11 +1,11 @@
 /** What the messages mean that have no error code, or one that misleads, and their usual causes. */
-import { hexEncode } from '../bytes/hex.ts'
-import { API, ERROR, vendorOfKey } from '../catalog/api-keys.ts'
+import { API, ERROR } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { ErrorGuide } from '../catalog/errors/error-guide.ts'
 import { describeFalseSize, describeRejection } from '../input/format-input.ts'
 import { DECODING_GUIDES } from './decoding-guides.ts'
 import type { PlainCondition, Subject } from './find-conditions.ts'
+import { describeUnknownKey } from './unknown-key.ts'
 
 export type ConditionGuide = Pick<ErrorGuide, 'name' | 'meaning' | 'routine' | 'causes'> &
   Partial<Pick<ErrorGuide, 'code' | 'api'>>
@@ -346,9 +346,6 @@ export function getConditionGuide(subject: Subject): ConditionGuide {
   }
 }
 
-/** The tag and the first byte of the length that begin a Kerberos token. */
-const GSSAPI_START = 0x6082
-
 const MALFORMED_REQUEST = {
   title: 'The request is malformed',
   detail: 'Paste the request’s bytes to find the mistake.',
@@ -383,14 +380,4 @@ const NO_HEADER: Cause = {
   senses: ['sasl'],
   detail: 'The client sent something without a request header, or the size before it was wrong.',
   settings: ['security.protocol'],
-}
-
-function describeUnknownKey(named: string): string {
-  const key = Number(named)
-  if (!Number.isInteger(key) || key < -0x8000 || key > 0xffff) return `Apache Kafka has no API with the key ${named}.`
-  const bytes = `Apache Kafka has no API with the key ${key}, which is the bytes ${hexEncode(Uint8Array.of(key >> 8, key), ' ')}.`
-  if (key === GSSAPI_START)
-    return `${bytes} A Kerberos (GSSAPI) token begins with them, so the client probably sent one without a SaslAuthenticate request around it.`
-  const vendor = vendorOfKey(key)
-  return vendor === undefined ? bytes : `${bytes} It is probably one of ${vendor}’s own APIs.`
 }

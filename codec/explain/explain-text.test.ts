@@ -195,9 +195,16 @@ describe('a message without a code', () => {
   it.each([
     ['Error getting request for apiKey: 19 and apiVersion: 3', 'API key 19 is CreateTopics'],
     ['Unexpected api key: 24706', 'the bytes 60 82. A Kerberos'],
+    ['Our best guess of the apiKey is: 116', 'the bytes 00 74. A SASL/PLAIN token'],
+    ['Unexpected api key: 97', 'A SASL/PLAIN token'],
+    ['Unexpected api key: 122', 'A SASL/PLAIN token'],
     ['Unexpected api key: 10003', 'probably one of Confluent'],
   ])('%s says what the key is', (text, meaning) => {
     expect(explainText(text)!.answers[0]!.meaning).toContain(meaning)
+  })
+
+  it.each([65, 96, 123, 0x174, -116])('suggests no SASL token for the key %i', (key) => {
+    expect(explainText(`Unexpected api key: ${key}`)!.answers[0]!.meaning).not.toContain('SASL')
   })
 })
 
