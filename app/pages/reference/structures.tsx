@@ -1,5 +1,5 @@
 /** The pages on headers and on the record batch. Their tables are read from decoded examples. */
-import { Fragment } from 'react'
+import { Fragment, type ReactNode } from 'react'
 import {
   decodeFrame,
   exampleFrame,
@@ -20,6 +20,7 @@ import { apiExampleHref, lessonHref } from '../../routing/router.ts'
 import { BATCH_PATH, exampleHref, PRODUCE, RECORD_PATH } from '../../features/search/concepts.ts'
 import { linkKips } from '../../text/kip-links.tsx'
 import { describeNode } from '../../text/schema-location.ts'
+import { BATCH_SIZE, RECORD_SIZE, SNAPPY_FRAMINGS } from '../../text/reference/batch-notes.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
 import { labelHeaderField } from './apis/grammar.ts'
 import { ReferenceEntry, Table } from './entry.tsx'
@@ -93,6 +94,7 @@ export function Headers({ descriptions }: { readonly descriptions: Descriptions 
         )
       })}
       <ReferenceEntry page="headers" id="apis" title="Header versions by API">
+        <p>Each API key is listed with the header version of its requests and responses.</p>
         <Table
           columns={['Key', 'API', 'Request header', 'Response header']}
           rows={listApis().map((api) => [
@@ -119,6 +121,13 @@ const ATTRIBUTES = [
   ['6', 'baseTimestamp is the delete horizon: the time after which compaction may remove tombstones (KIP-534).'],
   ['7–15', 'Unused.'],
 ]
+
+const toParagraphs = (texts: readonly string[]): ReactNode =>
+  texts.map((text) => (
+    <p key={text}>
+      <Prose text={text} />
+    </p>
+  ))
 
 export function RecordBatch({ descriptions }: { readonly descriptions: Descriptions }) {
   const layout = decodeFrame(exampleFrame(getApi(PRODUCE.api)!, 'request', PRODUCE.version), { side: 'request' })
@@ -159,23 +168,21 @@ export function RecordBatch({ descriptions }: { readonly descriptions: Descripti
         <a href={lessonHref('batch')}>See a batch byte by byte</a>.
       </p>
       <ReferenceEntry page="record-batch" id="batch" title="Batch header">
-        <p>
-          These 61 bytes are never compressed. The records follow, compressed together if the attributes name a codec.
-        </p>
+        {toParagraphs(BATCH_SIZE)}
         {tableOf(layout.row(BATCH_PATH))}
       </ReferenceEntry>
       <ReferenceEntry page="record-batch" id="attributes" title="Attributes">
         <Table columns={['Bits', 'Meaning']} rows={ATTRIBUTES.map(([bits, meaning]) => [bits, linkKips(meaning)])} />
       </ReferenceEntry>
       <ReferenceEntry page="record-batch" id="record" title="Record">
-        <p>
-          A record’s fields vary in size, so the byte positions apply only to this example. The record’s headers come
-          last.
-        </p>
+        {toParagraphs(RECORD_SIZE)}
         {tableOf(layout.row(RECORD_PATH))}
       </ReferenceEntry>
       <ReferenceEntry page="record-batch" id="record-header" title="Record header">
         {tableOf(header)}
+      </ReferenceEntry>
+      <ReferenceEntry page="record-batch" id="snappy" title="Snappy’s two framings">
+        {toParagraphs(SNAPPY_FRAMINGS)}
       </ReferenceEntry>
     </>
   )

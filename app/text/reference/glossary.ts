@@ -41,7 +41,7 @@ export const GLOSSARY: Readonly<Record<string, string>> = {
     'An API version with compact strings and arrays, and with tagged fields after each struct (KIP-482). Earlier versions are called classic here.',
   Follower: 'A replica that copies the leader’s log by sending Fetch requests.',
   Frame:
-    'One request or response on the TCP stream: an int32 size, a header and a body. The size does not count itself.',
+    'One request or response on the TCP stream: an int32 size, a header and a body. The size is the message’s length prefix, and does not count itself.',
   Generation:
     'The number of a classic group’s rebalance. Members send it with heartbeats and commits, and a member that is still in the group gets ILLEGAL_GENERATION for an old one. A member that was removed gets UNKNOWN_MEMBER_ID.',
   'High watermark':

@@ -90,7 +90,7 @@ export const WIRE_TYPES: readonly WireType[] = [
     example: '300',
     isNullable: true,
     about:
-      'Every COMPACT type starts with its length plus one, written as an UNSIGNED_VARINT. One is added so that 0 can mean null (KIP-482).',
+      'Every COMPACT type starts with its length plus one, written as an UNSIGNED_VARINT. One is added because that varint cannot be -1, and null needs a value of its own (KIP-482). So 0 means null, 1 means empty, and an array with one element has the length 2.',
   },
   ...withLength('STRING', 'INT16', 'N bytes of UTF-8', { type: 'string', example: 'café' }),
   ...withLength('BYTES', 'INT32', 'N bytes', { type: 'bytes', example: 'ca fe' }),

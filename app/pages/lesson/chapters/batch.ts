@@ -56,7 +56,7 @@ export const BATCH: Chapter = {
       figure: {
         id: 'batch-header',
         question: 'A batch with one “ping” takes 72 bytes. How large is a batch with three?',
-        rule: 'With magic 2, the header takes 61 bytes, however many records follow. Each record stores its time and its offset only as deltas: the differences from baseTimestamp and baseOffset.',
+        rule: 'With magic 2, the header takes 61 bytes of overhead, however many records follow. Each record stores its time and its offset only as deltas: the differences from baseTimestamp and baseOffset.',
         rows: [
           {
             exchange: 'ping-3',
