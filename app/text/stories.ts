@@ -17,14 +17,10 @@ export interface VariantInfo {
   /** The story's question, with the variant's label if the story has several variants. */
   readonly title: string
   readonly href: string
-  /** More words for the search. */
-  readonly terms: string
   readonly steps: readonly {
     readonly id: string
     readonly title: string
     readonly explains: readonly string[]
-    /** More words for the search. */
-    readonly terms: string
   }[]
 }
 

@@ -22,7 +22,7 @@ async function search(page: Page, ...texts: readonly string[]): Promise<void> {
     await expect(
       page
         .getByRole('option')
-        .or(page.getByText(/^No API, field/))
+        .or(page.getByText(/^Nothing matches/))
         .first(),
     ).toBeVisible()
   }

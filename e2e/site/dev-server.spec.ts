@@ -64,3 +64,12 @@ test('the dev server has the screenshots of the manual', async ({ page }) => {
     await expect(screenshot).toHaveJSProperty('naturalWidth', Number(await screenshot.getAttribute('width')))
   }
 })
+
+test('the dev server searches the text of the last build', async ({ page }) => {
+  await page.goto('reference/')
+  await page.locator('#search').click()
+  await page.keyboard.type('xerial')
+  await page.getByRole('option', { name: /^Snappy/ }).waitFor()
+  await page.keyboard.press('Enter')
+  await expect(page).toHaveURL(/record-batch\/#snappy$/)
+})

@@ -36,6 +36,9 @@ test('after the first visit every page works without a network', async ({ page, 
     await page.goto(path)
     await expect(page.getByRole('heading', { name: text })).toBeVisible()
   }
+  await page.locator('#search').click()
+  await page.keyboard.type('xerial')
+  await expect(page.getByRole('option').first()).toContainText('Snappy')
   await page.goto('learn/group/#end')
   await page.getByRole('link', { name: 'Open this capture' }).click()
   await expect(page.locator('.step-label', { hasText: 'SyncGroup' }).first()).toBeVisible()

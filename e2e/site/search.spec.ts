@@ -1,5 +1,5 @@
-import { expect } from '@playwright/test'
-import { test } from '../support/shared-tab.ts'
+import { expect, type Route } from '@playwright/test'
+import { freshTest, test } from '../support/shared-tab.ts'
 import { openApi, row } from '../support/editor.ts'
 
 test('a slash reaches the search, which finds by name, key and initials', async ({ page }) => {
@@ -49,4 +49,61 @@ test('an error code says what it means and where it occurs', async ({ page }) =>
     'aria-selected',
     'true',
   )
+})
+
+const INDEX = /search-text-\w+\.json$/
+
+test('a match in the text shows an excerpt and opens at its section, also on the same page', async ({ page }) => {
+  await openApi(page, 'OffsetDelete')
+  for (const [query, word, url] of [
+    ['xerial', 'xerial', 'reference/record-batch/#snappy'],
+    ['delete horizon bit', 'horizon', 'reference/record-batch/#attributes'],
+    ['empty is not null', 'null', 'learn/classic/#array-count'],
+    ['iframe embed', 'embed', 'manual/site/#links-and-embeds'],
+    ['third transaction open', 'transaction', 'learn/transaction/#stall'],
+  ] as const) {
+    await page.keyboard.press('/')
+    await page.keyboard.type(query)
+    const option = page.locator(`[role=option][href="${url}"]`)
+    await expect(option.locator('.search-excerpt b').filter({ hasText: word }).first()).toBeVisible()
+    await option.click()
+    await expect(page).toHaveURL(new RegExp(`/${url}$`))
+    await expect(page.locator(`[id="${url.split('#')[1]!}"]`)).toBeInViewport()
+  }
+})
+
+freshTest('the index loads at the first letter, and Enter waits for it unless a name leads', async ({ page }) => {
+  const held: Route[] = []
+  await page.route(INDEX, (route) => void held.push(route))
+  await openApi(page, 'OffsetDelete')
+  await page.keyboard.press('/')
+  await expect(page.getByRole('option').first()).toContainText('Produce')
+  expect(held).toEqual([])
+  await page.keyboard.type('UNKNOWN_TOPIC_I')
+  await page.keyboard.press('Enter')
+  await expect(page).toHaveURL(/#UNKNOWN_TOPIC_ID$/)
+
+  await page.keyboard.press('/')
+  await page.keyboard.type('key log')
+  await expect(page.getByRole('option').first()).toContainText('IsFutureKey')
+  await page.keyboard.press('Enter')
+  await expect(page.getByText('Searching the text…')).toBeVisible()
+  await expect.poll(() => held.length).toBe(1)
+  await held[0]!.continue()
+  await expect(page).toHaveURL(/manual\/tls\//)
+})
+
+freshTest('without the index, the search says so and Enter takes a name; later it tries again', async ({ page }) => {
+  await page.route(INDEX, (route) => route.fulfill({ status: 404, body: 'Not found' }))
+  await openApi(page, 'OffsetDelete')
+  await page.keyboard.press('/')
+  await page.keyboard.type('key log')
+  await expect(page.getByText('only names were searched')).toBeVisible()
+  await page.keyboard.press('Enter')
+  await expect(page).toHaveURL(/IsFutureKey/)
+
+  await page.unroute(INDEX)
+  await page.locator('#search').click()
+  await page.keyboard.type('xerial')
+  await expect(page.getByRole('option').first()).toContainText('Snappy')
 })

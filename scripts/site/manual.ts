@@ -9,21 +9,36 @@ import { articleHref } from '../../app/text/reference/articles.ts'
 import { listFolder } from '../../cli/process/folders.mjs'
 
 const QUERY = '?manual'
+const CONTENTS_MODULE = 'virtual:manual-contents'
 
 /** A code span that is a whole URL of the site, such as `learn/group/#end` or `?capture=rebalance`, becomes a link. */
 const SITE_PATH = /^(?:(?:api|compare|decode|exercises|learn|reference|releases)\/|\?capture=|\?paste#)[\w/?#&=.-]*$/
 /** A word in capitals before the fragment, as in `api/NAME/`. */
 const PLACEHOLDER = /^[^#]*\b[A-Z]+\b/
 
-/** The README's table of pages gives their order and their groups. A group is named in its first row. */
+/** The README's table of pages. A group is named in its first row. */
+const readContents = () =>
+  Array.from(
+    readFileSync('README.md', 'utf8').matchAll(/^\|([^|]*)\| \[(.*?)\]\((docs\/[\w-]+\.md)\) *\|([^|]*)/gm),
+    ([, group, name, path, covers]) => ({ group: group!.trim(), name: name!, path: path!, covers: covers!.trim() }),
+  )
+
+/** The table gives the pages their order and their groups. */
 function findInContents(path: string): { rank: number; group?: string | undefined } {
   if (path === 'README.md') return { rank: -1 }
-  const rows = [...readFileSync('README.md', 'utf8').matchAll(/^\|([^|]*)\| \[.*?\]\((docs\/[\w-]+\.md)\)/gm)]
-  const rank = rows.findIndex((row) => row[2] === path)
+  const rows = readContents()
+  const rank = rows.findIndex((row) => row.path === path)
   if (rank < 0) throw new Error(`Add ${path} to the table of pages in README.md.`)
-  const groups = rows.slice(0, rank + 1).map((row) => row[1]!.trim())
-  return { rank, group: groups.findLast((name) => name !== '') }
+  return { rank, group: rows.slice(0, rank + 1).findLast(({ group }) => group !== '')?.group }
 }
+
+/** The pages without their text, for the search. */
+const listPageNames = () =>
+  readContents().map(({ name, path, covers }) => ({
+    id: pageId(path),
+    title: name,
+    about: covers.replace(/`|\[|\]\(.*?\)/g, '').replace(/^./, (first) => first.toUpperCase()),
+  }))
 
 /** The size from the PNG's header keeps a heading in its place while the pictures above it load. */
 function renderScreenshot(file: string, alt: string): string {
@@ -92,9 +107,11 @@ const listScreenshots = (): string[] => listFolder('docs').filter((file) => file
 
 export const manualPages = (): Plugin => ({
   name: 'wirescope:manual',
+  resolveId: { filter: { id: new RegExp(`^${CONTENTS_MODULE}$`) }, handler: (id) => `\0${id}` },
   load: {
-    filter: { id: /\.md\?manual$/ },
-    handler: (id) => `export default ${JSON.stringify(renderManualPage(id.slice(0, -QUERY.length)))}`,
+    filter: { id: new RegExp(`\\.md\\${QUERY}$|${CONTENTS_MODULE}$`) },
+    handler: (id) =>
+      `export default ${JSON.stringify(id.endsWith(QUERY) ? renderManualPage(id.slice(0, -QUERY.length)) : listPageNames())}`,
   },
   configureServer({ middlewares }) {
     middlewares.use(({ url }, response, next) => {

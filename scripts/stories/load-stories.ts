@@ -39,10 +39,6 @@ export function resolveStory(name: string): Promise<ResolvedVariant> {
   return resolved.get(variant)!
 }
 
-/** Search terms: the code spans and link labels of a text. */
-const termsOf = (text: string): string[] =>
-  Array.from(text.matchAll(/`([^`]+)`|\[([^[\]]+)\]\(/g), ([, code, link]) => code ?? link!)
-
 /** What search, the course and links to steps need. */
 export const indexStories = (): Promise<StoryInfo[]> =>
   Promise.all(
@@ -57,14 +53,10 @@ export const indexStories = (): Promise<StoryInfo[]> =>
           label: variant.label,
           title: variants.length > 1 ? `${getUnit(id).name} ${variant.label}` : getUnit(id).name,
           href: i === 0 ? `learn/${id}/` : `learn/${id}/${variant.id}/`,
-          terms: [...variant.ending.settings.map(([name]) => name), ...new Set(variant.intro.flatMap(termsOf))].join(
-            ' ',
-          ),
           steps: (await resolveStory(`${id}/${variant.id}`)).steps.map((step, n) => ({
             id: step.id,
             title: step.title,
             explains: variant.steps[n]!.explains ?? [],
-            terms: [...new Set(termsOf(step.text))].join(' '),
           })),
         })),
       ),

@@ -45,6 +45,7 @@ function matchInAnyOrder(query: string, name: string): NameMatch | null {
     .trim()
     .toLowerCase()
     .split(/[\s_-]+/)
+    .filter((word, i) => i === 0 || !/^(?:an?|the)$/.test(word))
   const found = words.map((word) => matchName(word, name)).filter((match) => match !== null && match.rank < 6)
   return found.length === words.length ? { rank: 5, letters: found.flatMap((match) => match?.letters ?? []) } : null
 }

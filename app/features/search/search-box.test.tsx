@@ -23,7 +23,7 @@ async function search(text: string) {
 
 test('a search without a result says what to do', async () => {
   const user = await search('zzzz')
-  await screen.findByText(/^No API, field, error code or concept matches “zzzz”. Try/)
+  await screen.findByText(/^Nothing matches “zzzz”. Try/)
   await user.keyboard('{Enter}')
   expect(screen.getByText(/matches “zzzz”/).closest('[hidden]')).toBeNull()
 })

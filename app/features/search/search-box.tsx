@@ -10,7 +10,7 @@ import './search.css'
 const load = (what?: string) => loadCode(() => import('./search-combobox.tsx'), what)
 
 /** The placeholder and accessible name of the input. */
-const SEARCH_HINT = 'Find an API, field or error, or paste hex'
+const SEARCH_HINT = 'Find an API, error or answer, or paste hex'
 
 interface SearchBoxProps {
   /** The id of the input. The slash key focuses the first search box of the page. */

@@ -1,18 +1,18 @@
 /** The search input with its list of matches. Choosing a match navigates to it. */
 import { useCombobox } from 'downshift'
-import { useEffect, useLayoutEffect, useState, type MouseEvent, type ReactNode } from 'react'
+import { useLayoutEffect, useMemo, useState, type MouseEvent, type ReactNode } from 'react'
 import { visibleText } from '../../../codec/index.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { bufferKeys } from '../../ui/input-buffer.ts'
 import { isPlainClick } from '../../ui/keys.ts'
-import { loadCode } from '../../ui/load-code.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { navigate } from '../../routing/router.ts'
 import { translateMode } from '../../text/translate-mode.ts'
 import { acceptInput } from '../paste/accept-input.ts'
 import { openPaste } from '../paste/active-paste.ts'
-import { KIND_HEADINGS, searchAll, type SearchMatch } from './search-all.ts'
-import { loadSearchIndex, type SearchIndex } from './search-index.ts'
+import { searchAll } from './search-all.ts'
+import { KIND_HEADINGS, type SearchMatch } from './search-match.ts'
+import { useSearchIndex, waitForMore, type LoadedIndex } from './use-search-index.ts'
 
 interface SearchComboboxProps {
   readonly id: string
@@ -24,19 +24,19 @@ interface SearchComboboxProps {
 /** The ARIA state while the list is empty, even if an entry was highlighted before. */
 const NO_LIST = { 'aria-activedescendant': undefined, 'aria-expanded': false } as const
 
+const STATUS_NOTES: Readonly<Record<Exclude<LoadedIndex['status'], 'complete'>, string>> = {
+  loading: 'Searching the text…',
+  'without-text': 'The site’s text could not be loaded, so only names were searched.',
+}
+
 /** Focuses its input on mount, because it replaces the plain input that had the focus. */
 export default function SearchCombobox({ id, hint, startText }: SearchComboboxProps) {
   const [text, setText] = useState(startText)
-  const [index, setIndex] = useState<SearchIndex | null>(null)
-  useEffect(() => {
-    let isUnmounted = false
-    // Until the index has loaded, only APIs are found.
-    void loadCode(loadSearchIndex).then((loaded) => isUnmounted || setIndex(loaded))
-    return () => {
-      isUnmounted = true
-    }
-  }, [])
-  const matches = searchAll(text, index)
+  const isTyped = text.trim() !== ''
+  const { index, status } = useSearchIndex(isTyped)
+  const matches = useMemo(() => searchAll(text, index), [text, index])
+  const isLedByName = matches[0]?.isBeforeText === true
+  const mayChange = status === 'loading' && !isLedByName
   const field = (): HTMLInputElement | null => document.querySelector(`input#${id}`)
   const combobox = useCombobox<SearchMatch>({
     id: `${id}-list`,
@@ -82,8 +82,11 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
     onChange: (event) => setText(event.currentTarget.value),
     onFocus: () => combobox.openMenu(),
     onKeyDown: (event) => {
-      if (event.key === 'Enter' && index === null && matches.length === 0)
-        bufferKeys(loadSearchIndex(), event.nativeEvent)
+      // A match that the user has moved to is their choice.
+      if (event.key === 'Enter' && mayChange && combobox.highlightedIndex <= 0) {
+        Object.assign(event.nativeEvent, { preventDownshiftDefault: true })
+        bufferKeys(waitForMore(index), event.nativeEvent)
+      }
       if (event.key !== 'Escape') return
       setText('')
       combobox.closeMenu()
@@ -113,14 +116,17 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
         className="search-list"
         hidden={!combobox.isOpen || matches.length === 0}
       >
+        {combobox.isOpen && isTyped && !isLedByName && status !== 'complete' && (
+          <li className="search-heading" role="presentation">
+            {STATUS_NOTES[status]}
+          </li>
+        )}
         {combobox.isOpen &&
           matches.map((match, at) => (
             <Item
               key={`${match.kind} ${match.name} ${match.href}`}
               match={match}
-              heading={
-                text.trim() !== '' && match.kind !== matches[at - 1]?.kind ? KIND_HEADINGS[match.kind] : undefined
-              }
+              heading={isTyped && match.kind !== matches[at - 1]?.kind ? KIND_HEADINGS[match.kind] : undefined}
               isActive={at === combobox.highlightedIndex}
               option={combobox.getItemProps({ item: match, index: at })}
             />
@@ -128,10 +134,13 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
       </ul>
       {combobox.isOpen && matches.length === 0 && (
         <p className="search-list search-none" role="status">
-          <Phrase>
-            No API, field, error code or concept matches “{visibleText(text)}”. Try a part of a name, the initials of
-            its words (<b>dtp</b> finds DescribeTopicPartitions), a number such as <b>35</b>, or a KIP.
-          </Phrase>
+          {status !== 'loading' && (
+            <Phrase>
+              Nothing matches “{visibleText(text)}”. Try other words, the initials of a name (<b>dtp</b> finds
+              DescribeTopicPartitions), a number such as <b>35</b>, or a KIP.{' '}
+            </Phrase>
+          )}
+          {status !== 'complete' && <span>{STATUS_NOTES[status]}</span>}
         </p>
       )}
     </>
@@ -146,7 +155,7 @@ interface ItemProps {
   readonly option: { readonly onClick?: ((event: MouseEvent) => void) | undefined }
 }
 
-function Item({ match: { kind, number, name, letters, about, href }, heading, isActive, option }: ItemProps) {
+function Item({ match: { kind, number, name, letters, about, href, excerpt }, heading, isActive, option }: ItemProps) {
   // A message is handed to its page, and is in no URL.
   const isLink = kind !== 'message'
   const onClick = (event: MouseEvent): void => {
@@ -175,7 +184,20 @@ function Item({ match: { kind, number, name, letters, about, href }, heading, is
           <Phrase as="span" className="search-name" translate={translateMode(name)}>
             {highlight(name, letters)}
           </Phrase>
-          <span className="search-about">{about}</span>
+          {about !== '' && <span className="search-about">{about}</span>}
+          {excerpt && (
+            <Phrase as="span" className="search-about search-excerpt">
+              {excerpt.map((piece, i) =>
+                i % 2 === 0 ? (
+                  piece
+                ) : (
+                  <b key={i} translate={translateMode(piece)}>
+                    {piece}
+                  </b>
+                ),
+              )}
+            </Phrase>
+          )}
         </a>
       </li>
     </>

@@ -15,6 +15,7 @@ import {
   type Descriptions,
 } from '../../../codec/index.ts'
 import { defaultVersion } from '../../routing/route-of.ts'
+import type { TextSearch } from './search-text.ts'
 
 /** One field of one message. */
 export interface IndexedField {
@@ -34,6 +35,8 @@ export interface SearchIndex {
   readonly descriptions: Descriptions
   /** Only the search box needs it. */
   readonly explainText?: Awaited<ReturnType<typeof loadExplainer>>['explainText']
+  /** It loads last, and names are found without it. */
+  readonly text?: TextSearch | undefined
 }
 
 let loading: Promise<SearchIndex> | undefined

@@ -51,8 +51,8 @@ export function CoursePage({ visit }: { readonly visit: Visit }) {
         <div>
           <h1 tabIndex={-1}>Learn the Kafka protocol</h1>
           <p>
-            {UNITS.length} units take you from a first connection to your own broker, using recordings of real Kafka.
-            Follow them in order, or open the question that you came with.
+            {UNITS.length} units take you from the basics of the binary protocol to your own broker, using recordings of
+            real Kafka. Follow them in order, or open the question that you came with.
           </p>
         </div>
         <Continue progress={progress} />

@@ -35,7 +35,7 @@ export const ChapterPage = ({ visit, chapter }: ChapterPageProps) => (
 )
 
 const IdeaSection = ({ heading, text, figure }: Idea) => (
-  <section className="idea">
+  <section id={figure.id} className="idea">
     {heading !== undefined && <h2>{heading}</h2>}
     <p>
       <Prose text={text} />

@@ -95,7 +95,7 @@ function WireTypeEntry({ wire }: { readonly wire: WireType }) {
   const renderEntry = (calculator?: ReactNode, fragment?: string) => (
     <ReferenceEntry page="types" id={wire.name} fragment={fragment}>
       <p>
-        {linkKips(wire.about)}{' '}
+        {linkKips(wire.about)} {wire.isCompact && <a href="reference/types/#compact-length">Why plus one?</a>}{' '}
         {wire.name.endsWith('RECORDS') && <a href="reference/record-batch/">Record batch format</a>}
       </p>
       {calculator}

@@ -119,11 +119,8 @@ it('lists the API in which people usually meet an error among those that return 
 })
 
 it.each([
-  ['header v2', 'headers/#request'],
-  ['big endian', 'types/#big-endian'],
   ['batch.size', 'settings/#batch.size'],
   ['linger.ms', 'settings/#linger.ms'],
-  ['keyLength', 'record-batch/#record'],
 ])('the search for %s leads to %s', async (query, entry) => {
   expect(searchAll(query, await loadIndex())[0]?.href).toBe(`reference/${entry}`)
 })

@@ -155,16 +155,6 @@ const batching: Variant = {
 export default {
   id: 'batching',
   title: 'Records are batched',
-  keywords: [
-    'batching',
-    'linger',
-    'partitioner',
-    'sticky partitioner',
-    'partition key',
-    'murmur2',
-    'record too large',
-    'throughput',
-    'slow producer',
-  ],
+  keywords: ['batching', 'linger', 'sticky partitioner', 'record too large', 'throughput', 'slow producer'],
   variants: [batching],
 } satisfies Story
