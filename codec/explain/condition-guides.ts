@@ -5,7 +5,7 @@ import type { ErrorGuide } from '../catalog/errors/error-guide.ts'
 import { describeFalseSize, describeRejection } from '../input/format-input.ts'
 import { DECODING_GUIDES } from './decoding-guides.ts'
 import type { PlainCondition, Subject } from './find-conditions.ts'
-import { describeUnknownKey } from './unknown-key.ts'
+import { beginsSaslToken, describeUnknownKey } from './unknown-key.ts'
 
 export type ConditionGuide = Pick<ErrorGuide, 'name' | 'meaning' | 'routine' | 'causes'> &
   Partial<Pick<ErrorGuide, 'code' | 'api'>>
@@ -360,7 +360,10 @@ function describeUnreadable(named: string | undefined, version: string | undefin
     }
   const key = Number(named)
   const api = getApi(Number.isNaN(key) ? named.replaceAll('_', '') : key)
-  if (!api) return { name: `API key ${named}`, meaning: describeUnknownKey(named), causes: [NO_HEADER, NEWER_CLIENT] }
+  if (!api) {
+    const causes = beginsSaslToken(key) ? [BARE_TOKEN, NO_HEADER] : [NO_HEADER, NEWER_CLIENT]
+    return { name: `API key ${named}`, meaning: describeUnknownKey(named), causes }
+  }
   const request = version === undefined ? api.name : `${api.name} v${version}`
   const isSasl = api.apiKey === API.SaslHandshake || api.apiKey === API.SaslAuthenticate
   return {
@@ -374,6 +377,13 @@ const NEWER_CLIENT: Cause = {
   title: 'The broker lacks this API or version',
   detail:
     'A client should first ask with ApiVersions. Some assume a release instead, such as sarama with its Version setting.',
+}
+const BARE_TOKEN: Cause = {
+  title: 'The client sent a SASL token where a request was due',
+  senses: ['sasl'],
+  detail:
+    'After SaslHandshake v1, a token belongs in a SaslAuthenticate request. A listener without SASL takes no token at all.',
+  settings: ['security.protocol', 'sasl.mechanism'],
 }
 const NO_HEADER: Cause = {
   title: 'The two bytes are not an API key',

@@ -203,6 +203,10 @@ describe('a message without a code', () => {
     expect(explainText(text)!.answers[0]!.meaning).toContain(meaning)
   })
 
+  it.each([116, 24706])('names the SASL token as the first cause of the key %i', (key) => {
+    expect(explainText(`Unexpected api key: ${key}`)!.answers[0]!.causes[0]!.title).toContain('SASL token')
+  })
+
   it.each([65, 96, 123, 0x174, -116])('suggests no SASL token for the key %i', (key) => {
     expect(explainText(`Unexpected api key: ${key}`)!.answers[0]!.meaning).not.toContain('SASL')
   })

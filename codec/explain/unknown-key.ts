@@ -8,6 +8,9 @@ const GSSAPI_START = 0x6082
 /** A PLAIN token without an authorization id begins with a zero byte and the user name (RFC 4616). */
 const isPlainStart = (key: number): boolean => key >= 0 && key < 0x80 && /[a-z]/i.test(String.fromCharCode(key))
 
+/** Whether the two bytes of a key begin a SASL token. */
+export const beginsSaslToken = (key: number): boolean => key === GSSAPI_START || isPlainStart(key)
+
 export function describeUnknownKey(named: string): string {
   const key = Number(named)
   if (!Number.isInteger(key) || key < -0x8000 || key > 0xffff) return `Apache Kafka has no API with the key ${named}.`
@@ -15,7 +18,7 @@ export function describeUnknownKey(named: string): string {
   if (key === GSSAPI_START)
     return `${bytes} A Kerberos (GSSAPI) token begins with them, so the client probably sent one without a SaslAuthenticate request around it.`
   if (isPlainStart(key))
-    return `${bytes} A SASL/PLAIN token begins with a zero and the user’s name, here with “${String.fromCharCode(key)}”. So the client may have sent one bare, without a SaslAuthenticate request around it.`
+    return `${bytes} A SASL/PLAIN token begins with a zero and the user’s name, here with “${String.fromCharCode(key)}”. So the client may have sent such a token without a SaslAuthenticate request around it.`
   const vendor = vendorOfKey(key)
   return vendor === undefined ? bytes : `${bytes} It is probably one of ${vendor}’s own APIs.`
 }

@@ -39,7 +39,7 @@ const WAYS: Readonly<Record<KafkaClient, WayToBytes>> = {
   },
 }
 const ANY_CLIENT: WayToBytes = {
-  advice: `The bytes show what really happened. ${CAPTURE}`,
+  advice: CAPTURE,
   command: TCPDUMP,
   anchor: 'any-client',
 }
