@@ -63,6 +63,9 @@ it.each([
   ['why do messages arrive twice', 'learn/retry/'],
   ['my consumer is stuck', 'learn/lag/'],
   ['unknwon_topic', 'reference/errors/#UNKNOWN_TOPIC_OR_PARTITION'],
+  ['error codes', 'reference/errors/#'],
+  ['share groups', 'learn/share-group/'],
+  ['tcpdump command', 'manual/get-the-bytes/'],
   ['api key 18', 'api/ApiVersions/'],
   ['what is snapshot_id for?', 'api/*@SnapshotId'],
 ])('finds for %s first: %s', (query, place) => {
@@ -90,7 +93,7 @@ it('never puts the text before a match that leads without it, so Enter need not 
 it('gives each match in the text a short excerpt of its section, with the matching words marked', () => {
   const matches = Object.keys(queries).flatMap((query) => text.find(query))
   for (const { href, excerpt = [] } of matches) {
-    const shown = excerpt.join('').replace(/^… | …$/g, '')
+    const shown = excerpt.join('').replace(/^…\s|\s…$/g, '')
     expect(shown.length, href).toBeGreaterThan(0)
     expect(shown.length, href).toBeLessThanOrEqual(110)
     expect(sections.find((section) => section.href === href)!.text.replaceAll('\n', ' ')).toContain(shown)
@@ -112,6 +115,14 @@ it('has each section once, with a title, at an anchor that its page has once', (
     return title === '' || (id !== undefined && pages.get(`${path}index.html`)!.split(` id="${id}"`).length !== 2)
   })
   expect(wrong.map(({ href }) => href)).toEqual([])
+})
+
+it('keeps apart what the page shows apart, such as bytes and their value', () => {
+  const textAt = (href: string) => sections.find((section) => section.href === href)!.text
+  expect(textAt('reference/record-batch/#record-header')).toContain('0c 6 ·')
+  expect(textAt('reference/record-batch/#record-header')).toContain('63 65 "source"')
+  expect(textAt('manual/get-the-bytes/#any-client')).toContain('with wirescope summary kafka.pcap:')
+  expect(sections.filter((section) => /\p{Private_Use}/u.test(section.text))).toEqual([])
 })
 
 it('has the text of each unit of the course and each page of the manual', () => {

@@ -3,18 +3,22 @@ import { Element, Text, Window, type Node } from 'happy-dom'
 import type { Section } from '../../app/features/search/text-index.ts'
 
 /** The lists of APIs, KIPs and pages only repeat names, and would match almost any question. */
-const INDEXED = /^(?:learn\/|exercises\/.|manual\/|releases\/|reference\/(?!kips|apis\/$).)/
+const INDEXED = /^(?:decode\/|learn\/|exercises\/.|manual\/|releases\/|reference\/(?!kips|apis\/$).)/
 /** Bytes, diagrams, controls, and what only repeats other pages. */
 const SKIPPED = `nav, svg, label, h1, .visually-hidden, .fields, .calculator, .calculation, .segmented, .legend,
   .story-state, .story-steps, .story-part > header, .story-arrows, .story-diagram, .story-source, .story-present,
   .unit-place, .unit-end, .exercise-head, .exercise-no-script, .frame-title, .frame-edited, .exchange-actions, .lesson-actions,
   .figure-links, .program, .language-js, .reference-links, .reference-rules, .api-properties, thead, .course-moved, .course-continue,
-  .course-parts, .releases-matrix, #apis table`
+  .course-parts, .releases-matrix, .paste-foot, .paste-samples, .paste-links,
+  #apis table`
 /** Of an API's reference, the fields are found by name, and the rest repeats the editor and other references. */
 const API_REFERENCE_END = '<section id="request"'
 
 const ANCHORS = 'h2[id], h3[id], h4[id], div[id], li[id], section[id], details[id]'
 const LINES = 'p, li, tr, dd, pre, h2, h3, h4, figcaption, details'
+/** Elsewhere the style sheet can set an element apart, as a value below its bytes. So there its edge parts two words. */
+const RUNNING_TEXT = 'p, pre'
+const EDGE = '\u{e000}'
 
 /** `pages` has the HTML of each file of the site. */
 export function listSections(pages: ReadonlyMap<string, string>): Section[] {
@@ -45,10 +49,12 @@ function cutPage(path: string, main: Element): Section[] {
       sections.push({ href: `${path}#${node.id}`, title, page, text: '' })
     }
     if (titles.has(node) || node.matches('summary')) return
+    const edge = node.closest(RUNNING_TEXT) ? '' : EDGE
+    sections.at(-1)!.text += node.matches(LINES) ? '\n' : edge
     node.childNodes.forEach(visit)
     if (node.matches(LINES)) sections.at(-1)!.text += '\n'
     else if (node.matches('td, th, dt') && !node.matches(':last-child')) sections.at(-1)!.text += ' · '
-    else if (node.matches('br, small, div')) sections.at(-1)!.text += ' '
+    else sections.at(-1)!.text += node.matches('br, small, div') ? ' ' : edge
   }
   visit(main)
   return sections.map((section) => ({ ...section, text: tidy(section.text) })).filter(({ text }) => text !== '')
@@ -66,6 +72,8 @@ const isTop = (path: string, id: string): boolean =>
 
 const tidy = (text: string): string =>
   text
+    .replace(new RegExp(`(?<=[\\w"])${EDGE}+(?=[\\w"])`, 'g'), ' ')
+    .replaceAll(EDGE, '')
     .replace(/[ ·]*\n[\s·]*/g, '\n')
     .replace(/(?: +·)+ +/g, ' · ')
     .replace(/ {2,}/g, ' ')

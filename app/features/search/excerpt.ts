@@ -32,8 +32,8 @@ export function findExcerpt(text: string, weights: ReadonlyMap<string, number>):
   const { start, end, inside } = best!
   const cuts = [start, ...inside.flatMap((hit) => [hit.start, hit.end]), end]
   const pieces = cuts.slice(1).map((to, i) => text.slice(cuts[i], to).replaceAll('\n', ' '))
-  if (!startsSentence(text, start)) pieces[0] = `… ${pieces[0]!}`
-  if (end < text.length && !startsSentence(text, end + 1)) pieces.push(`${pieces.pop()!} …`)
+  if (!startsSentence(text, start)) pieces[0] = `…\u00a0${pieces[0]!}`
+  if (end < text.length && !startsSentence(text, end + 1)) pieces.push(`${pieces.pop()!}\u00a0…`)
   return pieces
 }
 

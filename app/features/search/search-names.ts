@@ -8,7 +8,7 @@ import {
   type ApiInfo,
   parseTypedHex,
 } from '../../../codec/index.ts'
-import { apiReferenceHref } from '../../text/reference/articles.ts'
+import { apiReferenceHref, articleHref, REFERENCE } from '../../text/reference/articles.ts'
 import { apiExampleHref, apiHref, PASTE_HREF } from '../../routing/router.ts'
 import { exampleHref, CONCEPTS } from './concepts.ts'
 import { KIPS } from './kips.ts'
@@ -127,8 +127,8 @@ function conceptsFor(query: string): Ranked[] {
   })
 }
 
-/** Before all else, also before a concept of that name. */
-const WIRE_TYPE_RANK = -2
+/** Before all else, also before a concept of that name: a wire type, and a page of the reference by its very title. */
+const FIRST_RANK = -2
 
 /** The type with a calculator that a query names, also in the plural. */
 function findWireType(query: string): WireType | undefined {
@@ -143,9 +143,10 @@ const rankTitle = (rank: number): number => (rank <= 1 ? 2 * rank : rank + 5)
 function pagesFor(query: string): Ranked[] {
   if (!/[a-z]{3}/i.test(query)) return []
   const type = findWireType(query)
+  const article = REFERENCE.find(({ title }) => normalize(title) === normalize(query))
+  const firstHref = type ? wireTypeHref(type.name) : article && articleHref('reference', article.id)
   return SEARCHED_PAGES.flatMap(([name, href, about]): Ranked[] => {
-    if (type && href === wireTypeHref(type.name))
-      return [{ kind: 'page', name, about, href, rank: WIRE_TYPE_RANK, letters: [] }]
+    if (href === firstHref) return [{ kind: 'page', name, about, href, rank: FIRST_RANK, letters: [] }]
     const match = matchTitle(query, name)
     return match ? [{ kind: 'page', name, about, href, ...match, rank: rankTitle(match.rank) }] : []
   })

@@ -22,8 +22,8 @@ const MIN_FUZZY_LENGTH = 5
 /** The share of a word's letters that may be wrong. */
 const FUZZINESS = 0.2
 
-/** Exercises ask rather than answer, and most who want an error or a setting type its name. */
-const MINOR_PAGES = /^(?:exercises|reference\/(?:errors|settings))\//
+/** Exercises ask rather than answer, and most who want an error, a setting or a name in a program type that name. */
+const MINOR_PAGES = /^(?:exercises|reference\/(?:errors|settings)|manual\/(?:library|json-output))\//
 const MINOR_WEIGHT = 0.8
 
 /** The stems of words that many say, and of those that the site has in their place. */

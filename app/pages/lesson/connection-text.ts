@@ -79,7 +79,7 @@ export const CONNECTION_LEAD =
 export const CONNECTION_RULES: readonly string[] = [
   'Every request and every response begins with its size: four bytes that count the bytes after them. In a request, the [header](headers/#request) follows, with two bytes for the API key, two for the API version, four for the [correlation id](glossary/#correlation-id), and then the client id.',
   'Integers are [big-endian](types/#big-endian): the most significant byte comes first. The client id is a [string](types/#NULLABLE_STRING): two bytes give its length, and its text follows in UTF-8. The length counts bytes, not characters.',
-  'A client may send several requests on one connection without waiting. The responses come in the same order, and each repeats the correlation id of its request, right after its size.',
+  'A client may send several requests on one connection without waiting, which is called pipelining. The responses come in the same order, and each repeats the correlation id of its request, right after its size.',
 ]
 
 export const PING_FIGURE: Figure = {
