@@ -98,12 +98,14 @@ export interface InspectorContent extends InspectedNode {
   readonly note: string | undefined
   readonly fault: Fault | undefined
   readonly effects: readonly SideEffect[]
+  /** The records of a compressed batch, if they are decompressed. */
+  readonly decompressed: Uint8Array | undefined
 }
 
 const useIsMasked = (layout: Layout, row: number): boolean =>
   !useView((view) => view.secretsShown) && secretsIn(layout, row).length > 0
 
-export function BriefInspector({ isPreview, note, fault, effects, ...node }: InspectorContent) {
+export function BriefInspector({ isPreview, note, fault, effects, decompressed, ...node }: InspectorContent) {
   const { layout, row } = node
   const masked = useIsMasked(layout, row)
   const heading = (
@@ -116,7 +118,7 @@ export function BriefInspector({ isPreview, note, fault, effects, ...node }: Ins
       <Column title={heading} className="inspector-field">
         {fault?.change ? <FaultChange {...fault.change} /> : <NodeBytes layout={layout} row={row} isExpanded={false} />}
       </Column>
-      {fault ? <FaultColumns fault={fault} /> : <Encoding {...node} masked={masked} />}
+      {fault ? <FaultColumns fault={fault} /> : <Encoding {...node} masked={masked} decompressed={decompressed} />}
       {!fault && effects.length > 0 && <SideEffectsColumn effects={effects} />}
       {!fault && effects.length === 0 && <Description {...node} masked={masked} note={note} />}
     </div>
@@ -171,10 +173,10 @@ interface MaskedNode extends Omit<InspectedNode, 'bytes'> {
   readonly masked: boolean
 }
 
-function Encoding({ layout, row, masked }: MaskedNode) {
+function Encoding({ layout, row, masked, decompressed }: MaskedNode & Partial<Pick<InspectorContent, 'decompressed'>>) {
   const shape = layout.shape(row)
   const sentences = describeLength(layout, row, masked) ?? describeCount(layout, row)
-  const { steps } = sentences === undefined ? derivation(layout, row, masked) : { steps: [] }
+  const { steps } = sentences === undefined ? derivation(layout, row, masked, decompressed) : { steps: [] }
   const type = labelType(shape)
   const title = (
     <>

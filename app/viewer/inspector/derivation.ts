@@ -5,16 +5,16 @@ import { checksumSteps, checksumStored } from './derive/checksum.ts'
 import { bytesSteps, extentStep, textSteps, uuidSteps } from './derive/content.ts'
 import { addedToBase } from './derive/deltas.ts'
 import { consequence, prefixSteps } from './derive/lengths.ts'
-import { openedStep, partNoun, partsStep } from './derive/parts.ts'
+import { batchSteps, openedStep, partNoun, partsStep } from './derive/parts.ts'
 import type { Derivation, DerivationInput, DerivationStep } from './derive/step.ts'
 import { minusOneStep, twosComplement64, unsignedVarint, zigzag } from './derive/varints.ts'
 
 export type { Derivation, DerivationStep } from './derive/step.ts'
 
 /** The derivation of a row. With `hidden`, it reveals nothing of the content of strings and bytes. */
-export function derivation(layout: Layout, row: number, hidden = false): Derivation {
+export function derivation(layout: Layout, row: number, hidden = false, decompressed?: Uint8Array): Derivation {
   const bytes = layout.bytes.subarray(layout.start(row), layout.end(row))
-  const subject: DerivationInput = { layout, row, bytes, hidden }
+  const subject: DerivationInput = { layout, row, bytes, hidden, decompressed }
   const { code } = layout.shape(row)
   switch (code) {
     case 'none':
@@ -193,5 +193,5 @@ function deriveStruct(subject: DerivationInput): Derivation {
     }
   }
   const opened = row === 0 ? openedStep(layout) : undefined
-  return { steps: [...(opened ? [opened] : []), partsStep(layout, row)], result: undefined }
+  return { steps: batchSteps(subject) ?? [...(opened ? [opened] : []), partsStep(layout, row)], result: undefined }
 }

@@ -78,6 +78,14 @@ function useFreshEdit({ document }: ShownBytes, selection: NodeRef | null) {
   return lastEdit && [made.selection?.path, lastEdit.path].includes(selection?.path) ? state : null
 }
 
+/** The decompressed records of a batch or message, while they are open. */
+function useDecompressed(node: InspectedNode | undefined, fallback: ShownBytes): Uint8Array | undefined {
+  const last = node && node.layout.subtreeEnd(node.row) - 1
+  const path = node && node.layout.shape(last!).role === 'opaque' ? node.layout.path(last!) : undefined
+  const { document } = node?.bytes ?? fallback
+  return useDocument(document, ({ opened }) => opened.find((one) => one.path === path)?.layout?.bytes)
+}
+
 /**
  * Previews the field under the pointer; the buttons and their keys stay with the selection. A fault is shown until
  * another field is selected.
@@ -102,10 +110,11 @@ export function Inspector({ shown, isExpanded, purpose }: InspectorProps) {
     hovered !== undefined &&
     ![own, selected].some((node) => node?.layout === hovered.layout && node.row === hovered.row)
   const node = isPreview ? hovered : own
+  const decompressed = useDecompressed((isExpanded && !isPreview && selected) || node, bytes)
   if (!node) return <IdleInspector bytes={bytes} isMissing={selection !== null} purpose={purpose} />
   const content: InspectorContent = isPreview
-    ? { ...node, isPreview, note: noteOnFix(node), fault: undefined, effects: [] }
-    : { ...node, isPreview, note: selection?.note ?? noteOnFix(node), fault, effects }
+    ? { ...node, isPreview, note: noteOnFix(node), fault: undefined, effects: [], decompressed }
+    : { ...node, isPreview, note: selection?.note ?? noteOnFix(node), fault, effects, decompressed }
   if (!isExpanded) return <BriefInspector {...content} />
   return <FullInspector {...content} {...(!isPreview && selected)} tools={selected && <Tools {...selected} />} />
 }
@@ -115,6 +124,7 @@ function FullInspector({
   note,
   fault,
   effects,
+  decompressed,
   tools,
   ...node
 }: InspectorContent & { readonly tools: ReactNode }) {
@@ -145,7 +155,7 @@ function FullInspector({
         </div>
         <div className="inspector-columns" data-region={layout.shape(row).region}>
           <NodeBytes layout={layout} row={row} isExpanded />
-          <NodeDetails layout={layout} row={row} />
+          <NodeDetails layout={layout} row={row} decompressed={decompressed} />
         </div>
       </div>
     </div>

@@ -74,21 +74,29 @@ interface NodeProps {
 }
 
 /** The columns for derivation, meaning and versions. An empty one is left out. */
-export function NodeDetails(props: NodeProps) {
+export function NodeDetails({
+  decompressed,
+  ...props
+}: NodeProps & { readonly decompressed?: Uint8Array | undefined }) {
   const secretsShown = useView((view) => view.secretsShown)
   const masked = !secretsShown && secretsIn(props.layout, props.row).length > 0
   return (
     <>
-      <Derivation {...props} masked={masked} />
+      <Derivation {...props} masked={masked} decompressed={decompressed} />
       <NodeMeaning {...props} masked={masked} />
       <NodeVersions {...props} />
     </>
   )
 }
 
-function Derivation({ layout, row, masked }: NodeProps & { readonly masked: boolean }) {
+interface DerivationProps extends NodeProps {
+  readonly masked: boolean
+  readonly decompressed: Uint8Array | undefined
+}
+
+function Derivation({ layout, row, masked, decompressed }: DerivationProps) {
   const prefix = prefixRow(layout, row)
-  const own = derivation(layout, row, masked).steps
+  const own = derivation(layout, row, masked, decompressed).steps
   // The length prefix has steps of its own, which replace the content's step "Length".
   const steps =
     prefix < 0 ? own : [...derivation(layout, prefix).steps, ...own.filter(({ about }) => about !== 'Length')]

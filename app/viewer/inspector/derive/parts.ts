@@ -1,6 +1,13 @@
 /** Rows that consist of others: structs, arrays, record sets, and bytes that were opened. */
-import { formatCompressedSizes, formatQuantity, isCodec, type Layout } from '../../../../codec/index.ts'
-import { type DerivationStep } from './step.ts'
+import {
+  formatCompressedSizes,
+  formatQuantity,
+  isCodec,
+  type Layout,
+  measureBatch,
+  type RecordSizes,
+} from '../../../../codec/index.ts'
+import type { DerivationInput, DerivationStep } from './step.ts'
 
 const MAX_NAMED_PARTS = 6
 
@@ -15,6 +22,22 @@ export function partsStep(layout: Layout, row: number, noun = 'part', first = 0)
   const rest = parts.length - named.length
   const list = rest > 0 ? `${named.join(', ')}, and ${String(rest)} more` : named.join(', ')
   return { about: size, text: `in ${formatQuantity(parts.length, noun)}: ${list}.` }
+}
+
+/** What a batch or message spends its bytes on. Undefined for other rows, and if its lengths are wrong. */
+export function batchSteps({ layout, row, bytes, decompressed }: DerivationInput): DerivationStep[] | undefined {
+  const { role } = layout.shape(row)
+  const sizes = role === 'batch' || role === 'message' ? measureBatch(bytes, decompressed) : undefined
+  if (!sizes) return undefined
+  const { header, compressed, records } = sizes
+  const step = (size: number, text: string): DerivationStep => ({ about: formatQuantity(size, 'byte'), text })
+  const split = ({ framing, payload }: RecordSizes): string =>
+    `framing ${framing}, payload ${payload} (keys${role === 'batch' ? ', values and record headers' : ' and values'}).`
+  if (compressed === undefined) return [step(bytes.length, `in all: header ${header}, ${split(records!)}`)]
+  return [
+    step(bytes.length, `in all: header ${header}, compressed ${compressed}.`),
+    ...(records ? [step(records.framing + records.payload, `decompressed: ${split(records)}`)] : []),
+  ]
 }
 
 /** A part's name. An element has only its index. */

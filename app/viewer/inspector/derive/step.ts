@@ -26,6 +26,8 @@ export interface DerivationInput {
   readonly bytes: Uint8Array
   /** Whether its content is a masked secret. */
   readonly hidden: boolean
+  /** The records of a compressed batch or message, if they are decompressed. */
+  readonly decompressed?: Uint8Array | undefined
 }
 
 /** Formats bytes in binary, eight digits each. */
