@@ -46,7 +46,7 @@ const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: str
     { keys: ['Shift →', 'Ctrl A'], does: 'In the grid: extend the selection, or select all bytes' },
     { keys: ['Ctrl F'], does: 'Find a name, a value or bytes in the frame' },
     { keys: ['G'], does: 'In the grid: go to an offset' },
-    { keys: ['Shift Enter'], does: 'On “+ Add”: add several elements' },
+    { keys: ['Shift Enter'], does: 'Add several elements, or copies of a record' },
     { keys: ['Esc'], does: 'Cancel an edit, deselect the field, or close the search or dialog' },
     { keys: ['?'], does: 'Show this list' },
   ]

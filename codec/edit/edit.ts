@@ -21,7 +21,7 @@ import { checkTag, encodeTag } from '../message/tags.ts'
 import { valueOfRow } from '../message/value.ts'
 import type { ResolvedField, Value } from '../schema/types.ts'
 import { arrangeRecords } from './arrange-records.ts'
-import { recordRows } from './derived-fields.ts'
+import { fieldRow, recordRows } from './derived-fields.ts'
 import { applyWithBatch, updateEnclosingLengths, writeCount } from './enclosing-lengths.ts'
 import { concat } from '../bytes/byte-arrays.ts'
 import { encodeNewElement, encodeNode, hasElements } from './encode-node.ts'
@@ -45,7 +45,7 @@ export type Edit =
       readonly values?: readonly (Value | undefined)[]
       readonly follow?: boolean
     }
-  /** Removes an element, a record, a header, a batch or a tagged field. */
+  /** Removes an element, a record, a header, a batch or a tagged field. Without its index, all records, headers or batches. */
   | { readonly op: 'remove'; readonly path: string; readonly follow?: boolean }
   | { readonly op: 'move'; readonly path: string; readonly to: number; readonly follow?: boolean }
   /** Adds a tagged field by number to the struct at `path`. */
@@ -227,7 +227,31 @@ function insert(layout: Layout, edit: EditOf<'insert'>, patches: Patches): numbe
   return row
 }
 
+/** The batch, record or record set whose records, headers or entries a path without an index names; -1 for other paths. */
+export function listOwnerAt(layout: Layout, path: string): number {
+  const [, ownerPath, list] = /^(.*)\.(records|headers|batch|message)$/.exec(path) ?? []
+  const owner = ownerPath === undefined ? -1 : layout.row(ownerPath)
+  if (owner < 0) return -1
+  const shape = layout.shape(owner)
+  const isOwner =
+    list === 'records' ? shape.role === 'batch' : list === 'headers' ? shape.role === 'record' : isRecordSet(shape)
+  return isOwner ? owner : -1
+}
+
+function removeAll(layout: Layout, owner: number, patches: Patches): number {
+  const [first] = elementRows(layout, owner)
+  if (first === undefined) return owner
+  const { role } = layout.shape(owner)
+  if (role === 'batch') arrangeRecords(layout, owner, [], [], patches)
+  else patches.add(layout.start(first), layout.end(owner), new Uint8Array(0))
+  const count = role === 'record' ? fieldRow(layout, owner, 'headerCount') : -1
+  if (count >= 0) patches.add(layout.start(count), layout.end(count), writeCount(layout, count, 0))
+  return owner
+}
+
 function remove(layout: Layout, path: string, patches: Patches): number {
+  const owner = listOwnerAt(layout, path)
+  if (owner >= 0) return removeAll(layout, owner, patches)
   const found = rowAt(layout, path)
   const parentOfFound = layout.parent(found)
   const row =

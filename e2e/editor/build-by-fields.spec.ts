@@ -148,7 +148,7 @@ test.describe('fields', () => {
   test('fifty partitions are numbered, and fetch as much as the first', async ({ page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write'])
     const frame = await openExample(page, 'Fetch', 12)
-    await frame.menu('body.Topics[0].Partitions', 'Add several…')
+    await frame.menu('body.Topics[0].Partitions', 'Add several partitions…')
     await page.getByLabel('How many').fill('49')
     await page.keyboard.press('Enter')
     await expectValue(page, 'request', 'body.Topics[0].Partitions', '50 elements')

@@ -1,5 +1,12 @@
 /** The editing commands of the tree, its tables, the Fields view and a comparison. Each view keeps its focus and scrolling. */
-import { elementsFromJson, type Edit, type Layout } from '../../../codec/index.ts'
+import {
+  elementsFromJson,
+  type Edit,
+  formatSize,
+  type Layout,
+  MAX_FRAME_BYTES,
+  type Value,
+} from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { markSelectionIncidental } from '../../document/selection.ts'
 import { layoutWith, READ_ONLY_NOTE } from '../../document/shown-bytes.ts'
@@ -63,16 +70,32 @@ export async function insert(view: EditorHost, layout: Layout, edit: Edit, path:
 export const add = (view: EditorHost, layout: Layout, list: string, index = countOf(layout, list)): Promise<void> =>
   insert(view, layout, { op: 'insert', path: insertPath(list), index }, `${list}[${index}]`)
 
-/** Adds several elements to a list, or those of a JSON array. Rejects where the text is not one for this list. */
-export async function addSeveral(view: EditorHost, layout: Layout, list: string, what: number | string): Promise<void> {
-  const index = countOf(layout, list)
-  const values =
-    typeof what === 'string'
-      ? elementsFromJson(layout, list, what)
-      : Array.from({ length: what }, (): undefined => undefined)
+/** Where several elements go: to the end of a list, or after `original`, of which they are copies. */
+export interface Addition {
+  readonly list: string
+  readonly original?: number
+}
+
+/** Adds a number of elements, or those of a JSON array. Rejects where the text is not one for this list. */
+export async function addSeveral(
+  view: EditorHost,
+  layout: Layout,
+  { list, original }: Addition,
+  what: number | string,
+): Promise<void> {
+  const index = original === undefined ? countOf(layout, list) : layout.indexOf(original) + 1
+  const values = typeof what === 'string' ? elementsFromJson(layout, list, what) : repeat(layout, original, what)
   // The keys in JSON stay as they were typed, even if they repeat. Records have none, and move the watermarks.
   const follow = typeof what === 'number' || list.endsWith('.records')
   await apply(view, { op: 'insert', path: insertPath(list), index, values, follow }, `${list}[${index}]`)
+}
+
+/** Copies of a row, or without one, elements that the edit makes. */
+function repeat(layout: Layout, original: number | undefined, count: number): (Value | undefined)[] {
+  const size = original === undefined ? 0 : count * (layout.end(original) - layout.start(original))
+  if (size > MAX_FRAME_BYTES)
+    throw new RangeError(`the copies would take ${formatSize(size)}, more than a broker accepts`)
+  return Array<Value | undefined>(count).fill(original === undefined ? undefined : rowContent(layout, original))
 }
 
 /** The edit that inserts a copy of an element right after it; null if the row is not an element. */
@@ -112,11 +135,11 @@ export async function remove(view: EditorHost, address: RowAddress): Promise<voi
   else if (shape.nullable === true && editKind(shape, path) !== null) await setNull(view, address, true)
 }
 
-/** Empties an array in one edit, and selects it. It does not become null. */
-export const removeAll = (view: EditorHost, path: string): Promise<void> =>
-  apply(view, { op: 'set', path, value: [] }, path)
+/** Empties the list of the row at `path` in one edit, and selects that row. Only an array is a row itself. */
+export const removeAll = (view: EditorHost, path: string, list: string): Promise<void> =>
+  apply(view, list === path ? { op: 'set', path, value: [] } : { op: 'remove', path: list }, path)
 
-function countOf(layout: Layout, list: string): number {
+export function countOf(layout: Layout, list: string): number {
   const first = layout.row(`${list}[0]`)
   if (first >= 0) {
     const role = layout.shape(first).role

@@ -66,15 +66,15 @@ test('characters that cannot be seen are shown as escapes, and edited as they ar
 test('several elements are added at once: a given number, or those of a JSON array', async () => {
   const user = await renderApp('api/OffsetDelete/?values=example')
   const topics = row('request', 'body.Topics')
-  await rowMenu(user, 'request', 'body.Topics', 'Add several…')
-  const form = () => within(screen.getByRole('form', { name: 'Add several' }))
+  await rowMenu(user, 'request', 'body.Topics', 'Add several topics…')
+  const form = () => within(screen.getByRole('form', { name: 'Add several topics' }))
   await fillIn(user, form().getByLabelText('How many'), '12')
   await user.keyboard('{Enter}')
   await waitFor(() => expect(textOf(topics)).toContain('14 elements'))
   await user.keyboard('{Control>}z{/Control}')
   await waitFor(() => expect(textOf(topics)).toContain('2 elements'))
 
-  await rowMenu(user, 'request', 'body.Topics', 'Add several…')
+  await rowMenu(user, 'request', 'body.Topics', 'Add several topics…')
   await fillIn(
     user,
     form().getByLabelText('or a JSON array'),

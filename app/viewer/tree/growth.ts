@@ -1,5 +1,6 @@
 /** The lists in a tree: what can be added to a row, under which path, and how their elements are named and counted. */
 import { formatQuantity, type Layout, magicAt, type NodeShape } from '../../../codec/index.ts'
+import { type Addition, countOf, splitElementPath } from '../editors/edit-commands.ts'
 import { isArray, isHeaderCount, isRecords } from './compact-rules.ts'
 import type { FlatTree } from './flat-tree.ts'
 
@@ -16,6 +17,11 @@ function singular(word: string): string {
   if (/(ss|sh|ch|x)es$/.test(word)) return word.slice(0, -2)
   if (/(ss|us|is|as)$/.test(word) && word !== 'Replicas') return word
   return word.replace(/s$/, '')
+}
+
+function plural(noun: string): string {
+  if (/data$/.test(noun)) return noun
+  return /(s|sh|ch|x)$/.test(noun) ? `${noun}es` : `${noun.replace(/(?<![aeiou])y$/, 'ie')}s`
 }
 
 /** A list that can grow. */
@@ -56,6 +62,34 @@ export function listOf(flat: FlatTree, entry: number): GrowingList | undefined {
     return { path: isControlBatch(layout, last) ? `${path}.batch` : `${layout.path(last)}.records`, noun: 'record' }
   const list = listPath(shape, path)
   return list === null ? undefined : { path: list, noun: addedNoun(shape) }
+}
+
+export interface Several extends Addition {
+  /** `Add several topics`. */
+  readonly label: string
+}
+
+/** What "Add several…" adds at a row: copies of a record or message, and otherwise elements of the row's list. */
+export function severalOf(flat: FlatTree, entry: number): Several | undefined {
+  const { role } = flat.shape(entry)
+  const element = role === 'record' || role === 'message' ? splitElementPath(flat.path(entry)) : null
+  if (element) return { list: element.list, original: flat.row(entry), label: `Add several copies of this ${role}` }
+  const list = listOf(flat, entry)
+  // Each new entry of a record set is a batch, whatever one of them is called.
+  const noun = list?.path.endsWith('.batch') ? 'batch' : list?.noun
+  return list && { list: list.path, label: `Add several ${plural(noun!)}` }
+}
+
+/** The list that Remove all empties at a row; undefined if there is nothing to remove. */
+export function removableList(flat: FlatTree, entry: number): string | undefined {
+  const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
+  const shape = layout.shape(row)
+  // A record's headers have a row of their own.
+  const list = flat.absent(entry) || shape.role === 'record' ? null : listPath(shape, flat.path(entry))
+  if (list === null || shape.role === 'root') return undefined
+  if (isRecords(shape)) return layout.children(row).length > 1 ? list : undefined
+  if (isArray(shape)) return Number(layout.value(row)) > 0 ? list : undefined
+  return listOf(flat, entry) && countOf(layout, list) > 0 ? list : undefined
 }
 
 /** The path of the list that a row of this shape holds or counts; null if there is none. */

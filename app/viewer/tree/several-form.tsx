@@ -1,7 +1,8 @@
-/** Adds several elements to a list: a number of new ones, or those of a JSON array. */
+/** Adds several elements to a list: a number of new ones or of copies, or those of a JSON array. */
 import { useEffect, useRef, useState, type KeyboardEvent, type SubmitEvent } from 'react'
 import { formatNumber, rowToKafkaJson, visibleJson } from '../../../codec/index.ts'
-import { listOf } from './growth.ts'
+import { isArray } from './compact-rules.ts'
+import { severalOf } from './growth.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { useTreeCommands } from './tree-commands.ts'
 import { FormButtons } from '../editors/form-buttons.tsx'
@@ -12,7 +13,7 @@ const MAX_COUNT = 10_000
 
 interface SeveralFormProps {
   readonly flat: FlatTree
-  /** The entry of the list. */
+  /** The entry of the list, or of the record to copy. */
   readonly entry: number
 }
 
@@ -23,7 +24,10 @@ export function SeveralForm({ flat, entry }: SeveralFormProps) {
   const [json, setJson] = useState('')
   const [message, setMessage] = useState('')
   const input = useRef<HTMLInputElement>(null)
-  useEffect(() => input.current?.select(), [])
+  useEffect(() => {
+    input.current?.select()
+    input.current?.form?.scrollIntoView({ block: 'nearest' })
+  }, [])
   const close = (): void => {
     commands.closePopup()
     commands.leaveEditor()
@@ -42,10 +46,14 @@ export function SeveralForm({ flat, entry }: SeveralFormProps) {
     else if (Number.isInteger(number) && number > 0 && number <= MAX_COUNT) add(number)
     else setMessage(`a number from 1 to ${formatNumber(MAX_COUNT)} is needed`)
   }
+  const several = severalOf(flat, entry)
+  // An undo can take the list away.
+  if (!several) return null
+  const example = several.original === undefined ? exampleOf(flat, entry, several.list) : undefined
   return (
     <form
-      className="tag-form"
-      aria-label="Add several"
+      className="tag-form several-form"
+      aria-label={several.label}
       onSubmit={submit}
       onInput={() => setTouched(true)}
       onClick={(event) => event.stopPropagation()}
@@ -55,6 +63,7 @@ export function SeveralForm({ flat, entry }: SeveralFormProps) {
         onKeyDown(event)
       }}
     >
+      <b>{several.label}</b>
       <label>
         How many
         <input
@@ -67,22 +76,24 @@ export function SeveralForm({ flat, entry }: SeveralFormProps) {
           onChange={(event) => setCount(event.target.value)}
         />
       </label>
-      <label>
-        or a JSON array
-        <textarea
-          className="editor-input"
-          translate="no"
-          rows={2}
-          cols={32}
-          spellCheck={false}
-          placeholder={exampleOf(flat, entry)}
-          value={json}
-          onChange={(event) => setJson(event.target.value)}
-          onKeyDown={(event) => {
-            if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) submit(event)
-          }}
-        />
-      </label>
+      {example !== undefined && (
+        <label>
+          or a JSON array
+          <textarea
+            className="editor-input"
+            translate="no"
+            rows={2}
+            cols={32}
+            spellCheck={false}
+            placeholder={example}
+            value={json}
+            onChange={(event) => setJson(event.target.value)}
+            onKeyDown={(event) => {
+              if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) submit(event)
+            }}
+          />
+        </label>
+      )}
       <FormButtons onCancel={close} />
       {message !== '' && (
         <p className="editor-message" role="alert">
@@ -93,10 +104,10 @@ export function SeveralForm({ flat, entry }: SeveralFormProps) {
   )
 }
 
-/** An example JSON array for the placeholder, made from the list's first element. */
-function exampleOf(flat: FlatTree, entry: number): string {
+/** An example JSON array for the placeholder, made from the list's first element. Batches and messages take no JSON. */
+function exampleOf(flat: FlatTree, entry: number, list: string): string | undefined {
   const layout = flat.layoutOf(entry)
-  if (listOf(flat, entry)?.noun === 'record') return '[{"key": "a", "value": "b"}]'
+  if (!isArray(flat.shape(entry))) return /\.(records|headers)$/.test(list) ? '[{"key": "a", "value": "b"}]' : undefined
   const first = layout.children(flat.row(entry)).find((child) => layout.shape(child).role === 'element')
   const json = first === undefined ? undefined : rowToKafkaJson(layout, first)
   return json === undefined ? '[]' : `[${visibleJson(json).slice(0, 120)}]`

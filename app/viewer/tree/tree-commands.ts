@@ -16,7 +16,7 @@ import { focusAndSelect } from '../editors/type-to-edit.ts'
 import { holdsScalars } from './compact-rules.ts'
 import { withOpen, type Expansion } from './expansion.ts'
 import type { FlatTree } from './flat-tree.ts'
-import { listOf } from './growth.ts'
+import { listOf, severalOf } from './growth.ts'
 import { isSelectionBelowView, ScrollHold } from './scroll-hold.ts'
 
 /** The row's menu, or the form that adds a tagged field or several elements. */
@@ -282,7 +282,7 @@ export class TreeCommands implements EditorHost {
   async addSeveral(entry: number, what: number | string): Promise<void> {
     const { flat } = this.getView()
     const list = findList(flat, entry)
-    if (list !== undefined) await edits.addSeveral(this, flat.layoutOf(entry), list, what)
+    if (list !== undefined) await edits.addSeveral(this, flat.layoutOf(entry), severalOf(flat, entry) ?? { list }, what)
   }
 
   /** Gives a row the first instance of a nested format, and starts editing it. */
@@ -308,8 +308,8 @@ export class TreeCommands implements EditorHost {
     return this.change(async (flat) => (flat.absent(entry) ? undefined : edits.remove(this, addressOf(flat, entry))))
   }
 
-  removeAll(entry: number): Promise<void> {
-    return this.change((flat) => edits.removeAll(this, flat.path(entry)))
+  removeAll(entry: number, list: string): Promise<void> {
+    return this.change((flat) => edits.removeAll(this, flat.path(entry), list))
   }
 
   /** Runs an edit, and buffers the keys that are pressed meanwhile: they are meant for the rows after the change. */

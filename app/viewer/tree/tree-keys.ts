@@ -6,7 +6,7 @@ import { warn, say } from '../../ui/messages.ts'
 import { pasteIntoSelection, typeIntoSelection } from '../editors/type-to-edit.ts'
 import { withOpen } from './expansion.ts'
 import type { FlatTree } from './flat-tree.ts'
-import { listOf } from './growth.ts'
+import { listOf, severalOf } from './growth.ts'
 import { rowName } from './row-labels.ts'
 import { lineBeside, type TreeCommands } from './tree-commands.ts'
 
@@ -74,7 +74,7 @@ function actionOf(
     case '*':
       return () => openSiblings(flat, active, commands)
     case 'Enter':
-      if (event.shiftKey && listOf(flat, active)) return () => commands.open('several', active)
+      if (event.shiftKey && severalOf(flat, active)) return () => commands.open('several', active)
       return () => commands.activate(active)
     case 'F10':
       return event.shiftKey ? () => commands.open('menu', active) : undefined

@@ -14,6 +14,7 @@ import {
   type EditOf,
   elementRows,
   isRecordSet,
+  listOwnerAt,
   listRowAt,
   nearestRow,
   spliceEdit,
@@ -41,6 +42,11 @@ export const withListPath = (layout: Layout, edit: Edit): Edit =>
 export function followEdit(layout: Layout, edit: Edit, report: EditReport): Uint8Array {
   if (edit.op === 'set') return setValue(layout, edit, report)
   if (edit.op === 'insert') return insert(layout, edit)
+  const emptied = edit.op === 'remove' ? listOwnerAt(layout, edit.path) : -1
+  if (emptied >= 0 && isRecordSet(layout.shape(emptied))) {
+    const count = -listEntries(layout, emptied).length
+    return putInOrder(layout, emptied, spliceEdit(layout, edit), { index: 0, count })
+  }
   const row = layout.row(edit.path)
   const set = row > 0 ? layout.parent(row) : -1
   if (set < 0 || !isRecordSet(layout.shape(set))) return followRecords(layout, edit, spliceEdit(layout, edit))

@@ -77,7 +77,7 @@ function openWrapper(bytes: Uint8Array): RecordBatch | undefined {
   }
 }
 
-/** How the list of entries changed: `count` were inserted at `index`, or with -1 the one there was removed. */
+/** How the list of entries changed: `count` were inserted at `index`, or removed from there if it is negative. */
 export interface EntryChange {
   readonly index: number
   readonly count: number
