@@ -2,7 +2,7 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { encodeFrame, getApi, hexEncode } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { expectHex, hex, renderApp, row, rowMenu, type } from '../../testing/render-app.tsx'
+import { expectHex, find, hex, renderApp, row, rowMenu, textOf, type } from '../../testing/render-app.tsx'
 
 const sideOfSwitch = (path: string, name: string): HTMLElement | null =>
   within(row('request', path)).queryByRole('button', { name })
@@ -52,4 +52,28 @@ test.each([1, 3, 500])('Remove all leaves an array of %i empty, not null, as one
   await expectHex('request', metadataRequest(0))
   await user.click(screen.getByRole('button', { name: 'Undo' }))
   await screen.findByRole('button', { name: 'Values: yours' })
+})
+
+test('a nullable array with elements has the switch, and no other array', async () => {
+  const user = await renderApp('api/Metadata/?v=1&values=example')
+  const before = hex('request')
+  await user.click(find('.row-name', row('request', 'body.Topics')))
+  expect(sideOfSwitch('body.Topics', 'array')?.getAttribute('aria-pressed')).toBe('true')
+  await user.click(sideOfSwitch('body.Topics', 'null')!)
+  await waitFor(() => expect(hex('request')).toMatch(/ffffffff$/))
+  await user.click(screen.getByRole('button', { name: 'Undo' }))
+  await expectHex('request', before)
+
+  await renderApp('api/Metadata/?v=0&values=example&side=request&at=body.Topics')
+  expect(sideOfSwitch('body.Topics', 'null')).toBeNull()
+})
+
+test('in Fields, the count of a nullable array has the switch, and Delete makes it null', async () => {
+  const user = await renderApp('api/Metadata/?v=1&values=example&side=request&view=fields')
+  const count = (): HTMLElement => find('.field[data-path="body.Topics.length"]')
+  await user.click(await waitFor(count))
+  await user.keyboard('{Delete}')
+  await waitFor(() => expect(textOf(count())).toContain('ff ff ff ff'))
+  await user.click(within(count()).getByRole('button', { name: 'array' }))
+  await waitFor(() => expect(textOf(count())).toContain('00 00 00 00'))
 })

@@ -128,6 +128,13 @@ export function describeCell(line: Line, row: number, showsSecrets = false): Cel
   }
 }
 
+/** The array that a row counts, if it can be null. It has no cell of its own; -1 for other rows. */
+export function nullableArrayOf(layout: Layout, row: number): number {
+  const { role } = layout.shape(row)
+  const array = role === 'count' || role === 'compactCount' ? layout.parent(row) : -1
+  return array >= 0 && layout.shape(array).nullable === true ? array : -1
+}
+
 function listOf(layout: Layout, count: number): string | null {
   const parent = layout.parent(count)
   return listPath(layout.shape(parent), layout.path(parent))

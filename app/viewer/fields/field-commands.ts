@@ -1,6 +1,6 @@
 /** What keys, clicks and editors do in the Fields view. */
 import type { KeyboardEvent, MouseEvent } from 'react'
-import { type Edit, type Value } from '../../../codec/index.ts'
+import { type Edit, type Layout, type Value } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
 import { bufferKeys } from '../../ui/input-buffer.ts'
@@ -9,8 +9,9 @@ import { announce, say } from '../../ui/messages.ts'
 import * as edits from '../editors/edit-commands.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
 import { findFirstValue, finishElement } from '../editors/new-element.ts'
+import { nullEdit } from '../editors/new-value.ts'
 import { typeIntoSelection, focusAndSelect, type SelectedValue } from '../editors/type-to-edit.ts'
-import { bracketsAround, describeCell, type Cell } from './describe-cell.ts'
+import { bracketsAround, describeCell, type Cell, nullableArrayOf } from './describe-cell.ts'
 import { locateCell, neighbour, type Line, type Position } from './field-lines.ts'
 
 /** The view as it was last rendered. */
@@ -144,7 +145,15 @@ export class FieldCommands implements EditorHost {
     const { selected: path = '', isReadOnly } = this.#state
     const layout = layoutWith(this.document.store.getState(), path)
     const row = layout.row(path)
-    if (row >= 0 && !isReadOnly) bufferKeys(edits.remove(this, { layout, row, path }))
+    if (row < 0 || isReadOnly) return
+    const array = nullableArrayOf(layout, row)
+    if (array >= 0) this.setNull(layout, array, true)
+    else bufferKeys(edits.remove(this, { layout, row, path }))
+  }
+
+  /** Sets an array to null, or from null to empty. Its count stays selected. */
+  setNull(layout: Layout, array: number, isNull: boolean): void {
+    bufferKeys(this.edit(nullEdit(layout, array, isNull)))
   }
 
   /** Undo and redo where no page provides them: in a figure, an embed or a dialog. */

@@ -19,9 +19,10 @@ import { Icon } from '../../ui/icons.tsx'
 import { setNull, splitElementPath } from '../editors/edit-commands.ts'
 import { editorValue } from '../editors/edit-kind.ts'
 import { FieldEditor } from '../editors/field-editor.tsx'
+import { NullSwitch } from '../editors/null-switch.tsx'
 import { TagForm } from '../editors/tag-form.tsx'
 import { focusAndSelect, ignoreSecondClick } from '../editors/type-to-edit.ts'
-import { type Bracket, bracketsOf, type Cell, describeCell } from './describe-cell.ts'
+import { type Bracket, bracketsOf, type Cell, describeCell, nullableArrayOf } from './describe-cell.ts'
 import type { FieldCommands } from './field-commands.ts'
 import type { Line } from './field-lines.ts'
 
@@ -287,6 +288,7 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
                 Add
               </button>
             )}
+            {canAdd && isActive && <ArrayNullSwitch cell={cell} commands={commands} />}
             {role === 'opaque' && (!isReadOnly || cell.layout.subject.fixed) && (
               <Decompression cell={cell} commands={commands} onOpen={activate} />
             )}
@@ -341,6 +343,14 @@ function BracketNames({
       ))}
     </div>
   )
+}
+
+function ArrayNullSwitch({ cell: { layout, row, path }, commands }: Omit<DecompressionProps, 'onOpen'>) {
+  const array = nullableArrayOf(layout, row)
+  if (array < 0) return null
+  const onChange = (isNull: boolean): void => commands.setNull(layout, array, isNull)
+  const isNull = layout.value(array) === null
+  return <NullSwitch path={path} label={layout.name(array)} isNull={isNull} word="array" onChange={onChange} />
 }
 
 interface DecompressionProps {
