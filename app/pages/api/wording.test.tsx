@@ -31,6 +31,7 @@ test('a nullable type says so, and an old value keeps its minus', async () => {
   await type(user, 'request', 'body.Acks', '1')
   await waitFor(() => expect(textOf(find('.row-was'))).toBe('was -1'))
   expect(findAll('.row-was s')).toEqual([])
+  expect(textOf(find('.row-type', row('request', 'body.Acks')))).toBe('int16')
 })
 
 test('an element names the tag buffer that has no row', async () => {
