@@ -1,4 +1,5 @@
-/** Paths in sentences, with the names that the rows have on the screen. URLs, JSON and the CLI keep the paths themselves. */
+/** Paths in sentences, with the names that the rows have on the screen. URLs and JSON keep the paths themselves. */
+import { type Layout, withShortPaths } from '../../codec/index.ts'
 
 const HEADER_LABELS: Readonly<Record<string, string>> = {
   apiKey: 'request_api_key',
@@ -23,3 +24,7 @@ export const withRowLabels = (text: string): string =>
     )
     .replace(/\b(batch|message|records|headers)(?=\[\d)/g, (name) => ELEMENT_LABELS[name]!)
     .replace(/\b_tags\b(\[)?/g, (_, index?: string) => (index ? 'tagged_field[' : 'tagged_fields'))
+
+/** A sentence about a frame, with each field named by the last unambiguous part of its path. */
+export const withFieldNames = (text: string, ...layouts: readonly Layout[]): string =>
+  withRowLabels(withShortPaths(text, ...layouts))

@@ -7,6 +7,7 @@ import {
   describeMistake,
   formatQuantity,
   statesDoubt,
+  withShortPaths,
   type Difference,
   DIFFERENCE_LABELS,
   formatDeparture,
@@ -97,15 +98,16 @@ async function compare(args: Arguments, io: Io): Promise<number> {
   const listed = incidental === 'show' ? all : real
   const folded = differences.length - listed.length
   const isSame = differences.length === 0 && !departure
+  const frames = [a.layouts[0]!, b.layouts[0]!]
   const lines = (): string[] => [
     ...Object.entries({ A: a, B: b }).map(
       ([name, { spec, bytes, sure }]) =>
         `${name}: ${sure ? '' : 'likely '}${specLabel(spec)}, ${formatQuantity(bytes.length, 'byte')}`,
     ),
-    ...(departure ? [formatDeparture(departure)] : []),
+    ...(departure ? [withShortPaths(formatDeparture(departure), ...frames)] : []),
     ...(mistakes ?? []).map(
       (mistake) =>
-        `${statesDoubt(mistake.message) ? 'In' : 'Cause in'} ${mistake.side.toUpperCase()}: ${describeMistake(mistake)}`,
+        `${statesDoubt(mistake.message) ? 'In' : 'Cause in'} ${mistake.side.toUpperCase()}: ${withShortPaths(describeMistake(mistake), ...frames)}`,
     ),
     ...listed.map(formatDifference),
     ...(folded > 0 ? [`${formatQuantity(folded, 'incidental difference')} (--incidental show)`] : []),

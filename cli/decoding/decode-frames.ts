@@ -35,6 +35,8 @@ export interface DiagnosedFrame {
   /** The frame itself, then the decompressed content of its batches, in order. */
   readonly spaces: readonly Layout[]
   readonly assessment: Assessment
+  /** The request of a response, if it is known. */
+  readonly request?: Layout | undefined
 }
 
 /** The exit status for a frame. */
@@ -134,7 +136,7 @@ export async function* decodeFrames(
     const assessed = assessFrame(diagnosis, { decompressed: spaces.slice(1), spec, request, outOfTurn })
     const assessment = showSecrets === true ? unmaskProblems(assessed) : assessed
     if (diagnosis.spec.side === 'request') requests.add(index, found.bytes, diagnosis.spec)
-    yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, assessment }
+    yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, assessment, request }
     // A closed pipe is noticed only if other events can be handled in between.
     await progress.yieldToEvents()
   }

@@ -21,6 +21,7 @@ import {
   listRepairs,
   UNRECOGNISED_FORMAT,
   statesDoubt,
+  withShortPaths,
 } from '../../codec/index.ts'
 import type { Ink, Paint } from '../process/colours.ts'
 import { correctedLines } from './corrected-request.ts'
@@ -53,16 +54,19 @@ export function formatHeading(frame: DiagnosedFrame, paint: Paint, showSecrets =
 
 /** Problems, their root cause, and what would fit. */
 export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets: boolean): string[] {
-  const { diagnosis, spaces, found, assessment } = frame
+  const { diagnosis, spaces, found, assessment, request } = frame
   const { explanations, foreign, layout } = diagnosis
   const line = (severity: Severity, text: string): string => `${paint(INKS[severity], severity)}: ${text}`
-  const linesOf = (entries: readonly Entry[]): string[] => entries.map((one) => line(one.severity, formatEntry(one)))
+  // A mismatch also names a field of the request.
+  const describe = (entry: Entry): string =>
+    withShortPaths(formatEntry(entry), layout, ...(entry.kind === 'mismatch' && request ? [request] : []))
+  const linesOf = (entries: readonly Entry[]): string[] => entries.map((one) => line(one.severity, describe(one)))
   if (foreign) return [line('error', formatForeign(foreign))]
   const secrets = showSecrets ? [] : findSecrets(layout, spaces)
   const others = otherFits({ found, diagnosis, spaces })
   const problems = entriesOf(assessment, 'problem')
   const cause = entriesOf(assessment, 'cause').find(({ isMistake }) => isMistake)
-  const mistake = cause ? withoutEnd(formatEntry(cause), problems.map(formatEntry)) : ''
+  const mistake = cause ? withoutEnd(describe(cause), problems.map(describe)) : ''
   const label = found.sure && !found.isTextGuessed ? 'Cause' : 'Likely cause'
   const unlessPrinted = (text: string): string => (text === mistake ? '' : `: ${text}`)
   const offered = [
@@ -75,7 +79,7 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
   const recognition = describeRecognition(found)
   const independent = linesOf(problems.filter(({ isConsequence, isInCause }) => !isConsequence && !isInCause))
   const folded = foldConsequences(
-    problems.filter(({ isConsequence, severity }) => isConsequence && isBroken(severity)).map(formatEntry),
+    problems.filter(({ isConsequence, severity }) => isConsequence && isBroken(severity)).map(describe),
     paint,
   )
   return [

@@ -13,6 +13,7 @@ import {
   specOf,
   SWALLOWED_SIZE,
   TopicIndex,
+  withShortPaths,
 } from '../../codec/index.ts'
 
 /** Further mistakes are only marked in their lines. */
@@ -39,7 +40,9 @@ export class MalformedWarnings {
     const mistake = this.#frames.identify(index, bytes)
     if (this.#told.has(mistake.id)) return undefined
     this.#told.add(mistake.id)
-    const { layout, assessment, text } = mistake.found ?? this.#frames.describe(index, bytes)
+    const found = mistake.found ?? this.#frames.describe(index, bytes)
+    const { layout, assessment } = found
+    const text = withShortPaths(found.text, layout)
     const { client, broker } = endpointsOf(list.connections[list.connection(index)]!)
     const [sender, side] = list.isResponse(index) ? [broker, 'response'] : [client, 'request']
     const reaction = entriesOf(assessment, 'problem').find((one) => one.reaction)?.reaction

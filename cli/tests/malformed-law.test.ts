@@ -1,7 +1,7 @@
 // @module-tag slow
 /** A frame is judged alike in a paste and in a capture. */
 import { describe, expect, it } from 'vitest'
-import { hexDecode, hexEncode, int32At } from '../../codec/index.ts'
+import { hexDecode, hexEncode, int32At, withShortPaths } from '../../codec/index.ts'
 import { kafkaFrames } from '../../codec/testdata/capture-files.ts'
 import {
   generateTrials,
@@ -110,7 +110,9 @@ async function expectSameJudgement(trial: Trial & Recorded): Promise<void> {
   expect
     .soft([capture.isMalformed, capture.finding !== undefined], name)
     .toEqual([paste.isMalformed, paste.isMalformed])
-  const hasCause = paste.causes.some((cause) => capture.finding?.includes(cause))
+  // The JSON of a paste has whole paths.
+  const layout = layoutOf({ ...trial, bytes: trial.broken })
+  const hasCause = paste.causes.some((cause) => capture.finding?.includes(withShortPaths(cause, layout)))
   if (paste.isMalformed) expect.soft(hasCause, `${name}\n${paste.causes[0]}\n${capture.finding}`).toBe(true)
 }
 

@@ -202,6 +202,6 @@ it('warns in send, and keeps its exit status', async () => {
   const { status, out } = await runWith(['send', '--broker', broker.address], request, {
     stopped: () => new Promise(() => undefined),
   })
-  expect(out).toMatch(/^warning: At 0x\w+, body.Groups: The group “billing” is missing\./m)
+  expect(out).toMatch(/^warning: At 0x\w+, Groups: The group “billing” is missing\./m)
   expect(status).toBe(0)
 })

@@ -324,7 +324,7 @@ describe('the verdict', () => {
     await expectVerdict('Malformed: 1 mistake.')
     await act(() => vi.dynamicImportSettled())
     const cause = await screen.findByRole('button', { name: 'You typed 09 over 07 at 0x0026' })
-    expect(cause.closest('li')!.textContent).toContain('That is the length of body.Topics[0].Name.')
+    expect(cause.closest('li')!.textContent).toContain('That is the length of Topics[0].Name.')
     await user.click(within(verdict()).getByRole('button', { name: 'Apply fix' }))
     await expectVerdict('Well-formed')
     expect(hex('request')).toBe(before)

@@ -21,7 +21,7 @@ import {
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useDocument, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
-import { withRowLabels } from '../../text/row-labels.ts'
+import { withFieldNames } from '../../text/row-labels.ts'
 import { isWholeFrame } from '../../features/share/open-exchange.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -206,8 +206,10 @@ export function FrameComparison({ inspectorContainer, comparison, ...documents }
           className="error-note"
           onClick={() => selectionStore.getState().select(departure.side, departure.path, 'inspector')}
         >
-          <b>{withRowLabels(formatDeparture(departure))}</b>{' '}
-          {!isMistakeTold && <span className="compare-mistake">{withRowLabels(describeMistake(mistakes[0]!))}</span>}
+          <b>{withFieldNames(formatDeparture(departure), a[0]!, b[0]!)}</b>{' '}
+          {!isMistakeTold && (
+            <span className="compare-mistake">{withFieldNames(describeMistake(mistakes[0]!), a[0]!, b[0]!)}</span>
+          )}
         </button>
       )}
       <div className={view === 'trees' ? 'compare-panes' : 'compare-panes is-grids'}>

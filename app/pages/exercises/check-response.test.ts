@@ -215,7 +215,7 @@ it.each(STAGES.slice(1))('$title fails without any one element of its arrays', a
   const paths = Array.from({ length: layout.rowCount }, (_, row) => layout.path(row))
   for (const path of paths.filter((one) => /\.[A-Z]\w+\[\d+\]$/.test(one))) {
     const mistake = await findResponseMistake(stage, await applyEdit(layout, { op: 'remove', path }))
-    expect(mistake?.location, path).toMatch(/^Look at body.*offset/)
+    expect(mistake?.location, path).toMatch(/^Look at (body\.)?[A-Z].*, at offset/)
   }
 })
 

@@ -156,12 +156,12 @@ export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Prom
     return {
       cause:
         'These bytes fit a newer version, but the response must be v0: a client cannot know which other version you chose.',
-      location: describeLocation(problem.path, problem.start),
+      location: describeLocation(problem.path, problem.start, layout),
     }
   if (problem) return explainDiagnosis(diagnose(bytes, stage.spec), problem)
   const layouts = await openAllCompressed(layout)
   const [inner] = layouts.flatMap(listFaults)
-  if (inner) return explainProblem(inner)
+  if (inner) return explainProblem(inner, layout)
   const fault = findFault(stage, layouts)
   if (!fault) return undefined
   const location = describeField(layout, fault[0])

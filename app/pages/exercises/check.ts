@@ -22,7 +22,7 @@ import {
   type Layout,
   parseTypedHex,
 } from '../../../codec/index.ts'
-import { withRowLabels } from '../../text/row-labels.ts'
+import { withFieldNames } from '../../text/row-labels.ts'
 import type { Exercise } from './exercises.ts'
 import { describeField, explainDiagnosis, explainProblem, listFaults, type SolutionMistake } from './mistake.ts'
 
@@ -160,9 +160,9 @@ async function checkFrame({ values = {} }: Exercise, diagnosis: Diagnosis): Prom
       path,
       expected,
     )
-    if (cause !== undefined) return { cause: withRowLabels(cause), location: describeField(layout, path) }
+    if (cause !== undefined) return { cause: withFieldNames(cause, layout), location: describeField(layout, path) }
   }
-  return faults[0] ? explainProblem(faults[0]) : checkSoftware(layout)
+  return faults[0] ? explainProblem(faults[0], layout) : checkSoftware(layout)
 }
 
 function describeSelection(layout: Layout, selected: string): string {

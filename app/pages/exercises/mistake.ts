@@ -11,7 +11,7 @@ import {
   type ProblemCode,
 } from '../../../codec/index.ts'
 import { hedgeCause } from '../../text/hedged-cause.ts'
-import { withRowLabels } from '../../text/row-labels.ts'
+import { withFieldNames } from '../../text/row-labels.ts'
 
 export interface SolutionMistake {
   readonly cause: string
@@ -49,41 +49,46 @@ const CAUSES: Partial<Record<ProblemCode, string>> = {
   'crc-mismatch': 'The CRC does not match the bytes that it covers.',
 }
 
-export const describeLocation = (path: string, offset: number): string =>
-  withRowLabels(`Look at ${path === '' ? '' : `${path}, at `}offset 0x${hexDigits(offset)}.`)
+export const describeLocation = (path: string, offset: number, ...layouts: Layout[]): string =>
+  withFieldNames(`Look at ${path === '' ? '' : `${path}, at `}offset 0x${hexDigits(offset)}.`, ...layouts)
 
 /** Says where a field is. A field inside a compressed batch has no offset in the frame, so it gets only its path. */
 export const describeField = (layout: Layout, path: string): string =>
-  layout.row(path) < 0 ? withRowLabels(`Look at ${path}.`) : describeLocation(path, layout.start(layout.row(path)))
+  layout.row(path) < 0
+    ? withFieldNames(`Look at ${path}.`, layout)
+    : describeLocation(path, layout.start(layout.row(path)), layout)
 
 /** The problems that fail a solution. A varint with more bytes than it needs is legal. */
 export const listFaults = ({ problems }: Pick<Layout, 'problems'>): Problem[] =>
   problems.filter(({ severity, code }) => isBroken(severity) || (severity === 'warning' && code !== 'long-varint'))
 
-export function explainProblem(problem: Problem): SolutionMistake {
+export function explainProblem(problem: Problem, layout: Layout): SolutionMistake {
   return {
     cause: CAUSES[problem.code] ?? 'A field is not encoded as Kafka expects.',
-    location: describeLocation(problem.path, problem.start),
-    fix: withRowLabels(formatProblem(problem)),
+    location: describeLocation(problem.path, problem.start, layout),
+    fix: withFieldNames(formatProblem(problem), layout),
   }
 }
 
 /** Turns a diagnosis into a mistake. `problem` is its first problem that fails the solution. */
 export function explainDiagnosis(
-  { spec, rootCause, explanations: [best] }: Diagnosis,
+  { layout, spec, rootCause, explanations: [best] }: Diagnosis,
   problem: Problem,
 ): SolutionMistake {
-  if (!rootCause) return explainProblem(problem)
-  const location = describeLocation(rootCause.path, rootCause.offset)
+  if (!rootCause) return explainProblem(problem, layout)
+  const location = describeLocation(rootCause.path, rootCause.offset, layout)
   // The cause states the doubt, so the fix does not repeat it.
-  const fix = withRowLabels(formatRootCause(rootCause, best && { ...best, doubt: undefined }))
+  const fix = withFieldNames(formatRootCause(rootCause, best && { ...best, doubt: undefined }), layout)
   if (rootCause.code === 'foreign') return { cause: fix }
-  if (best?.code !== rootCause.code) return { ...explainProblem(rootCause.problem ?? problem), location, fix }
+  if (best?.code !== rootCause.code) return { ...explainProblem(rootCause.problem ?? problem, layout), location, fix }
   // The usual advice, to decode the bytes as something else, is no option here.
   if (best.code === 'other-version') {
     const wanted = spec.side === 'response' ? 'the response must be' : 'the header says'
-    return { ...explainProblem(problem), cause: `These bytes fit v${best.version!}, but ${wanted} v${spec.version!}.` }
+    return {
+      ...explainProblem(problem, layout),
+      cause: `These bytes fit v${best.version!}, but ${wanted} v${spec.version!}.`,
+    }
   }
-  if (best.asIs && best.code.startsWith('other-')) return explainProblem(problem)
+  if (best.asIs && best.code.startsWith('other-')) return explainProblem(problem, layout)
   return { cause: `${hedgeCause(best.doubt ? 'Possible' : 'Likely', explanationTitle(best))}.`, location, fix }
 }

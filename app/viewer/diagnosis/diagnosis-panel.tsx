@@ -1,6 +1,6 @@
 /** The panel of a frame's diagnosis: its causes, what else a decoder finds, and the other explanations. */
 import type { SyntheticEvent } from 'react'
-import { withRowLabels } from '../../text/row-labels.ts'
+import { withFieldNames } from '../../text/row-labels.ts'
 import {
   bareSpec,
   type Explanation,
@@ -50,7 +50,7 @@ function ExplanationItem({ explanation, all, layout, onStep }: ExplanationItemPr
   const { asIs, problems } = explanation
   const [repair, second] = listRepairs(explanation)
   const isNewRewrite = second?.rewrite && all[findSameRewrite(all, second.rewrite)] === explanation
-  const sentence = withRowLabels(formatExplanation(explanation))
+  const sentence = withFieldNames(formatExplanation(explanation), layout)
   const { bytes } = layout
   return (
     <li>
@@ -297,14 +297,15 @@ interface LocationButtonProps extends Omit<FrameRemark, 'text'> {
 
 /** An offset and a path, as a button that selects the field there. */
 function LocationButton({ frame, path, offset }: LocationButtonProps) {
-  const { id, store } = frame.shown.document
+  const { document } = frame.shown
+  const layout = useDocument(document, (state) => state.layout)
   const select = (): void =>
     selectionStore
       .getState()
-      .select(id, offset === undefined ? path : findPath(store.getState().layout, path, offset), 'inspector')
+      .select(document.id, offset === undefined ? path : findPath(layout, path, offset), 'inspector')
   return (
     <button type="button" className="diagnosis-location" translate="no" onClick={select}>
-      <code>{offset === undefined ? 'Decompressed:' : offsetText(offset)}</code> {withRowLabels(path)}
+      <code>{offset === undefined ? 'Decompressed:' : offsetText(offset)}</code> {withFieldNames(path, layout)}
     </button>
   )
 }

@@ -15,7 +15,7 @@ import {
 } from '../../../codec/index.ts'
 import { hedgeCause } from '../../text/hedged-cause.ts'
 import type { Mistake } from '../../document/shown-bytes.ts'
-import { withRowLabels } from '../../text/row-labels.ts'
+import { withFieldNames } from '../../text/row-labels.ts'
 import type { ExplainedCause } from '../../workers/paste-types.ts'
 import { prefixLength } from '../grid/leaves.ts'
 
@@ -35,8 +35,8 @@ export function listMistakes(layout: Layout, causes: readonly ExplainedCause[], 
     return {
       number: causes.length > 1 ? i + 1 : undefined,
       title,
-      text: withRowLabels(text),
-      remedy: remedy && withRowLabels(remedy),
+      text: withFieldNames(text, layout),
+      remedy: remedy && withFieldNames(remedy, layout),
       path: findPath(layout, path, offset),
       range: isBrief ? { start: change.start, end: change.end } : place,
       replacement: isBrief && !hasSecrets(layout) ? change.bytes : undefined,
@@ -67,14 +67,16 @@ export function blameTyping(
   const old = base.bytes.subarray(start, end)
   const isSecret = hasSecrets(base) || hasSecrets(layout)
   const row = base.at(start)
-  const path = withRowLabels(base.path(row))
+  const path = withFieldNames(base.path(row), base)
   const isLength = base.content(row) !== undefined && start < base.start(row) + prefixLength(base, row)
   const bytes = repaired ?? base.bytes
   const isUndone = sameBytes(bytes, base.bytes)
   const mistake: Mistake = {
     title: `You typed ${isSecret ? 'over the bytes' : `${hexText(written)} over ${hexText(old)}`} at 0x${hexDigits(start)}`,
-    text: `That is ${isLength ? 'the length of' : 'in'} ${path}. Decoding now fails. ${withRowLabels(formatProblem(problem))}`,
-    remedy: isUndone ? undefined : 'Fix lengths and checksums. The other bytes stay as you typed them.',
+    text: `That is ${isLength ? 'the length of' : 'in'} ${path}. Decoding now fails. ${withFieldNames(formatProblem(problem), layout)}`,
+    remedy: isUndone
+      ? `Restore ${isSecret ? 'the bytes' : hexText(old)}.`
+      : 'Fix lengths and checksums. The other bytes stay as you typed them.',
     path: findPath(layout, base.path(row), start),
     range: { start, end },
     replacement: isUndone && !isSecret ? old : undefined,

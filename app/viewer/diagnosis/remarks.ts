@@ -10,7 +10,7 @@ import {
   sameBytes,
   UNRECOGNISED_FORMAT,
 } from '../../../codec/index.ts'
-import { withRowLabels } from '../../text/row-labels.ts'
+import { withFieldNames } from '../../text/row-labels.ts'
 import { assessState, type JudgedState } from './assess-state.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
 import { afterRepair, describeViolation } from './verdict.ts'
@@ -35,7 +35,10 @@ export function listRemarks(frame: JudgedFrame, state: JudgedState): FrameRemark
       const isVerdict = entry.violation.rule === title && (!fault || entry.path === fault.path)
       return isVerdict ? undefined : describeViolation(entry.violation)
     }
-    const text = withRowLabels(entry.kind === 'problem' ? formatProblem(entry.problem) : formatRemark(entry.remark))
+    const text = withFieldNames(
+      entry.kind === 'problem' ? formatProblem(entry.problem) : formatRemark(entry.remark),
+      state.layout,
+    )
     return told.includes(text) ? undefined : text
   }
   const remarks = rankEntries(assessState(state, frame)).flatMap((entry): FrameRemark | [] => {

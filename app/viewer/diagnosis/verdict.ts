@@ -1,5 +1,5 @@
 /** The verdict on a frame: what the pane's bar says about it, what the inspector adds, and what Apply fix does. */
-import { withRowLabels } from '../../text/row-labels.ts'
+import { withFieldNames } from '../../text/row-labels.ts'
 import {
   bareSpec,
   decodeFrame,
@@ -146,7 +146,7 @@ function judgeViolations(state: JudgedState, violations: readonly Violation[]): 
   if (smallest && sameBytes(state.bytes, smallest.bytes)) return judgePlaceholders(state.layout, violations)
   // A release that is newer than the catalog may accept the version.
   const newer = state.layout.problems.find((problem) => problem.code === 'newer-version')
-  const cause = newer ? `${formatProblem(newer)} ${note}` : describeViolation(violation)
+  const cause = newer ? `${withFieldNames(formatProblem(newer), state.layout)} ${note}` : describeViolation(violation)
   const fault = { path, rule, cause, fix: formatViolationFix(violation) }
   return { level: 'warning', title: rule, shortTitle: reaction && 'Rejected', note, fault, fix: fix && [fix] }
 }
@@ -193,7 +193,10 @@ function judgeBytes(
     return { ...judgeProblem(state, worst), mistakes: [mistake], fix: { spec: state.spec, bytes } }
   }
   if (worst?.code === 'crc-mismatch' && problems.every(({ code }) => code === worst.code))
-    return { ...judgeChecksums(problems), explanation: diagnosis?.explanations.find(({ code }) => code === 'crc') }
+    return {
+      ...judgeChecksums(state, problems),
+      explanation: diagnosis?.explanations.find(({ code }) => code === 'crc'),
+    }
   const [lead] = entries
   const verdict =
     lead?.kind === 'cause'
@@ -218,7 +221,7 @@ function judgeBytes(
 }
 
 /** A wrong checksum needs no diagnosis: the decoder has computed the right one. */
-function judgeChecksums(problems: readonly Problem[]): FrameVerdict {
+function judgeChecksums({ layout }: JudgedState, problems: readonly Problem[]): FrameVerdict {
   const [first] = problems as [Problem]
   const toBytes = (sum: string | number): Uint8Array => Uint8Array.from([24, 16, 8, 0], (by) => Number(sum) >>> by)
   return {
@@ -226,7 +229,7 @@ function judgeChecksums(problems: readonly Problem[]): FrameVerdict {
     title: problems.length === 1 ? 'The CRC does not match.' : `${problems.length} CRCs do not match.`,
     fault: {
       path: first.path,
-      cause: withRowLabels(formatProblem(first)),
+      cause: withFieldNames(formatProblem(first), layout),
       fix: `Correct the CRC: write ${first.expected}. No length changes.`,
       change: { before: toBytes(first.actual), after: toBytes(first.expected) },
     },
@@ -237,7 +240,7 @@ function judgeChecksums(problems: readonly Problem[]): FrameVerdict {
 const judgeRemark = ({ layout }: JudgedState, remark: Remark): FrameVerdict => ({
   level: 'warning',
   title: describeRemarkBriefly(remark),
-  fault: { path: findPath(layout, remark.path, remark.offset), cause: withRowLabels(formatRemark(remark)) },
+  fault: { path: findPath(layout, remark.path, remark.offset), cause: withFieldNames(formatRemark(remark), layout) },
 })
 
 function judgeCause(
@@ -265,8 +268,8 @@ function judgeCause(
         : undefined,
     fault: {
       path: findPath(layout, finding.path, finding.offset),
-      cause: withRowLabels(finding.text),
-      fix: finding.remedy && withRowLabels(finding.remedy),
+      cause: withFieldNames(finding.text, layout),
+      fix: finding.remedy && withFieldNames(finding.remedy, layout),
       change: change && showChange(state, change, change.secrets ?? []),
     },
     mistakes: isMalformed && causes ? listMistakes(layout, causes, best?.doubt !== undefined) : undefined,
@@ -289,7 +292,7 @@ function judgeProblem(state: JudgedState, problem: Problem): FrameVerdict {
   return {
     level: isBroken(problem.severity) ? 'error' : 'warning',
     title: describeBriefly(layout, problem),
-    fault: { path, cause: withRowLabels(formatProblem(problem)) },
+    fault: { path, cause: withFieldNames(formatProblem(problem), state.layout) },
   }
 }
 

@@ -1,6 +1,6 @@
 /** What an embed shows. The share dialog previews it with the same parts, because the CLI's server forbids iframes. */
 import { useMemo, useState, type ReactNode } from 'react'
-import { withRowLabels } from '../../text/row-labels.ts'
+import { withFieldNames } from '../../text/row-labels.ts'
 import { bySeverity, formatProblem, frameParts, isBroken, type Layout, type Range } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { layoutWith, useDocument } from '../../document/shown-bytes.ts'
@@ -70,7 +70,7 @@ export function EmbedFigure({ document, isReadOnly = false, ...excerpt }: EmbedF
         <FieldDetails layout={layout} row={layout.row(selected)} />
       )}
       {part ? <PartLegend layout={layout} range={range} /> : <FramesLegend frames={[{ document }]} />}
-      {problem && <p className="embed-problem error-note">{withRowLabels(formatProblem(problem))}</p>}
+      {problem && <p className="embed-problem error-note">{withFieldNames(formatProblem(problem), layout)}</p>}
     </>
   )
 }

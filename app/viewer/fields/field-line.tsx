@@ -1,7 +1,7 @@
 /** One line of the Fields view: for each field its name over its bytes, with its value below. */
 import { Fragment, memo, type MouseEvent, useLayoutEffect, useRef } from 'react'
 import { describeSizes } from '../../text/compressed-sizes.ts'
-import { withRowLabels } from '../../text/row-labels.ts'
+import { withFieldNames } from '../../text/row-labels.ts'
 import {
   formatProblem,
   hexPairs,
@@ -171,7 +171,7 @@ export const FieldLine = memo(function FieldLine({
       ))}
       {problems.flat().map((problem, index) => (
         <p key={index} role="gridcell" className={`field-problem${isBroken(problem.severity) ? ' is-broken' : ''}`}>
-          {withRowLabels(formatProblem(problem))}
+          {withFieldNames(formatProblem(problem), layout)}
         </p>
       ))}
     </div>

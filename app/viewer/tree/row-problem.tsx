@@ -1,14 +1,20 @@
 /** A row's problem, with the codec's message. */
 import type { RuleMark } from '../../document/shown-bytes.ts'
-import { withRowLabels } from '../../text/row-labels.ts'
+import { withFieldNames, withRowLabels } from '../../text/row-labels.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
-import { formatProblem, formatRowProblem, isBroken, type Problem } from '../../../codec/index.ts'
+import { formatProblem, formatRowProblem, isBroken, type Layout, type Problem } from '../../../codec/index.ts'
+
+interface RowProblemProps {
+  readonly problem: Problem
+  readonly layout: Layout
+  readonly path: string
+}
 
 /** Red only for errors; anything that is merely unusual stays grey. */
-export function RowProblem({ problem, path }: { readonly problem: Problem; readonly path: string }) {
-  const sentence = withRowLabels(formatProblem(problem))
-  const text = describeBesideRow(problem, path)
+export function RowProblem({ problem, layout, path }: RowProblemProps) {
+  const sentence = withFieldNames(formatProblem(problem), layout)
+  const text = describeBesideRow(problem, layout, path)
   return isBroken(problem.severity) ? (
     <span className="row-problem" title={sentence}>
       {text}
@@ -50,10 +56,13 @@ export function RowMismatch({ marks, name }: { readonly marks: readonly RuleMark
 }
 
 /** The message without the location of its row. A field without a row of its own keeps its name. */
-function describeBesideRow(problem: Problem, path: string): string {
+function describeBesideRow(problem: Problem, layout: Layout, path: string): string {
   const [own, row] = [withRowLabels(problem.path), withRowLabels(path)]
-  const name = own.startsWith(row) ? own.slice(row.length).replace(/^\./, '') : own
-  const text = withRowLabels(formatRowProblem(problem, name))
+  const isBelow = own.startsWith(row) && row !== ''
+  const text = withFieldNames(
+    formatRowProblem(problem, isBelow ? own.slice(row.length).replace(/^\./, '') : problem.path),
+    layout,
+  )
   // The root has no name for the sentence to continue.
   return path === '' ? text.replace(/^the /, 'The ') : text
 }

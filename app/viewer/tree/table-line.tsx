@@ -86,7 +86,7 @@ export const TableLine = memo(function TableLine(props: LineProps) {
           const ruleMarks = marks.ruleMarks?.filter((one) => one.path === flat.path(cell)) ?? []
           if (ruleMarks.length > 0 && !problem)
             return <RowMismatch key={cell} marks={ruleMarks} name={flat.shape(cell).name} />
-          return problem && <RowProblem key={cell} problem={problem} path={path} />
+          return problem && <RowProblem key={cell} problem={problem} layout={layout} path={path} />
         })}
         {popup && <Popup flat={flat} entry={popup.entry} kind={popup.kind} left={popup.left} />}
       </div>

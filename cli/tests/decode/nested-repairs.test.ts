@@ -9,7 +9,7 @@ const ASSIGNMENT = `
 it('names the missing field of an assignment, and leaves the exit status of a well-formed frame', async () => {
   const { out, status } = await runWith(['decode'], ASSIGNMENT)
   expect(status).toBe(0)
-  expect(out).toContain('Cause: body.Assignment.UserData at 0x0039 is missing.')
+  expect(out).toContain('Cause: Assignment.UserData at 0x0039 is missing.')
   expect(out).toMatch(
     /At 0x0000 write 00 00 00 3a .*\n.*At 0x001e write 1f instead of 1b\n.*At 0x0039 insert ff ff ff ff/,
   )

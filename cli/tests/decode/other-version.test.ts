@@ -92,7 +92,7 @@ it('offers no rewrite that drops a value which Kafka refuses to drop', async () 
   const resources = [{ resourceType: 2, resourceName: 'yarns', configurationKeys: null }]
   const { given } = mislabel('DescribeConfigs', 1, 0, { resources, includeSynonyms: true }, { resources })
   const { out } = await decode([given])
-  expect(out).toContain('the value of body.IncludeSynonyms would be lost in v0. Write v1 in the header')
+  expect(out).toContain('the value of IncludeSynonyms would be lost in v0. Write v1 in the header')
   expect(out).not.toContain('As v0')
 })
 

@@ -6,6 +6,7 @@ import {
   MalformedFrames,
   SWALLOWED_SIZE,
 } from '../../../conversation/malformed-frames.ts'
+import { withShortPaths } from '../../../layout/short-paths.ts'
 import { entriesOf } from '../../../diagnose/assessment.ts'
 import { isBroken } from '../../../layout/problem.ts'
 import { traitsOf } from '../../api-traits.ts'
@@ -103,7 +104,7 @@ function draftMalformed(
   reception?: Reception,
 ): FindingDraft {
   const { list } = model
-  const { text } = found
+  const text = withShortPaths(found.text, found.layout)
   const problem = entriesOf(found.assessment, 'problem').find(({ severity }) => isBroken(severity))
   const lacksBytes =
     problem?.code === 'size-mismatch' && Number(problem.problem.actual) > Number(problem.problem.expected)
