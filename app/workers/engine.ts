@@ -21,7 +21,7 @@ import {
   parseTypedHex,
   isInputProblem,
   isMeantAsMessage,
-  isMove,
+  findChange,
   loadExplainer,
   findProse,
   KEY_LOG_LINE,
@@ -232,12 +232,10 @@ export function diagnoseFrame(
 function listCauses({ rootCause, explanations: [best] }: WorkerDiagnosis): ExplainedCause[] | undefined {
   if (!best || best.code !== rootCause?.code) return undefined
   const { causes, newSize } = formatCauses(best)
-  return causes.map(({ code, title, text, remedy: advice, at: { offset, end, path } }, i) => {
-    // Half of a move would read as a removal.
-    const changes = isMove(code) ? [] : best.fix?.changes
+  return causes.map((cause, i) => {
+    const { title, text, remedy: advice, at } = cause
     const remedy = [advice, i === causes.length - 1 && newSize].filter(Boolean).join(' ')
-    const change = changes?.find(({ start }) => start === offset || (start > offset && start < end))
-    return { title, text, remedy, path, offset, end, change }
+    return { title, text, remedy, ...at, change: findChange(best, cause) }
   })
 }
 

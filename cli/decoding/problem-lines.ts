@@ -18,6 +18,7 @@ import {
   hexDigits,
   hexPairs,
   isBroken,
+  isFixTold,
   listRepairs,
   UNRECOGNISED_FORMAT,
   statesDoubt,
@@ -68,11 +69,14 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
   const cause = entriesOf(assessment, 'cause').find(({ isMistake }) => isMistake)
   const mistake = cause ? withoutEnd(describe(cause), problems.map(describe)) : ''
   const label = found.sure && !found.isTextGuessed ? 'Cause' : 'Likely cause'
-  const unlessPrinted = (text: string): string => (text === mistake ? '' : `: ${text}`)
+  const sentenceOf = (explanation: Explanation): string => withShortPaths(formatExplanation(explanation), layout)
+  const isPrinted = (explanation: Explanation): boolean => sentenceOf(explanation) === mistake
+  // The cause has told such a fix already.
+  const untold = explanations.filter((one) => !(isPrinted(one) && isFullyTold(one)))
   const offered = [
-    ...explanations.map((explanation, i) => [
-      `${paint('bold', explanationTitle(explanation))}${unlessPrinted(formatExplanation(explanation))}`,
-      ...repairLines(explanations, i, layout.bytes, secrets, showSecrets),
+    ...untold.map((explanation, i) => [
+      `${paint('bold', explanationTitle(explanation))}${isPrinted(explanation) ? '' : `: ${sentenceOf(explanation)}`}`,
+      ...repairLines(untold, i, layout.bytes, secrets, showSecrets),
     ]),
     ...others.slice(0, MAX_ALTERNATIVES).map(({ what, why }) => [`${paint('bold', what)}: ${why}`]),
   ]
@@ -92,7 +96,9 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
     ...(secrets.length === 0 ? correctedLines(frame) : []),
     ...linesOf(entriesOf(assessment, 'mismatch')),
     ...linesOf(entriesOf(assessment, 'remark')),
-    ...(offered.length === 0 ? [] : ['Fixes and alternatives:']),
+    ...(offered.length === 0
+      ? []
+      : [untold.length < explanations.length ? 'Alternatives:' : 'Fixes and alternatives:']),
     ...offered.flatMap((texts, i) => texts.map((text, j) => (j === 0 ? `  ${i + 1}. ${text}` : `     ${text}`))),
     ...moreText(others.slice(MAX_ALTERNATIVES)),
   ]
@@ -126,6 +132,9 @@ function moreText(others: readonly OtherFit[]): string[] {
   return [`  and ${others.length} more ${what} (--format json lists more)`]
 }
 
+/** Whether its sentence leaves nothing to list. A rewrite is offered in contrast to the fix, so both are listed. */
+const isFullyTold = (explanation: Explanation): boolean => isFixTold(explanation) && !explanation.rewrite
+
 /** The repairs of one explanation. Versions with the same layout have the same rewrite, which is printed once. */
 function repairLines(
   explanations: readonly Explanation[],
@@ -134,6 +143,7 @@ function repairLines(
   secrets: Parameters<typeof hexPairs>[1],
   showSecrets: boolean,
 ): string[] {
+  if (isFullyTold(explanations[index]!)) return []
   return listRepairs(explanations[index]!).flatMap((repair, place) => {
     const { rewrite } = repair
     const changes = fixText(repair, bytes, secrets, showSecrets)

@@ -10,10 +10,10 @@ for (const colorScheme of someOf(['light', 'dark'] as const))
     // A broken frame and a valid one.
     await paste(page, `${BROKEN} 00000012 0012 0000 00000007 0008 64656d6f2d617070`)
     await items(page).first().click()
-    await expect(page.locator('ins').first()).toBeVisible()
+    await expect(page.locator('.cause-remedy').first()).toBeVisible()
     expect(await severeFindings(page)).toEqual([])
     await paste(page, TWO_MISTAKES)
-    await expect(page.locator('ins')).toHaveCount(2)
+    await expect(page.locator('.cause-remedy')).toHaveCount(2)
     expect(await severeFindings(page)).toEqual([])
   })
 

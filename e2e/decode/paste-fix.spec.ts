@@ -19,7 +19,7 @@ import { freshTest, test } from '../support/shared-tab.ts'
 import { expectStored } from '../support/stored-documents.ts'
 
 test(
-  'a broken frame says what is wrong, and its fix shows the bytes it changes before it changes them',
+  'a broken frame says what is wrong, and its fix names the bytes it changes before it changes them',
   { tag: '@main' },
   async ({ page }) => {
     await paste(page, BROKEN)
@@ -27,8 +27,8 @@ test(
     // Without its request, the API of a response is a guess.
     await expect(causes(page)).toHaveText(/^Likely cause: compact length/)
     await expect(grid.locator('.byte-marks')).toContainText('likely cause')
-    await expect(diagnosis(page).locator('del').first()).toHaveText('01')
-    await expect(diagnosis(page).locator('ins').first()).toHaveText('02')
+    await expect(diagnosis(page).locator('.cause-remedy')).toHaveText('Change 0x000a to 0x02.')
+    await expect(diagnosis(page).getByText('What the fix changes')).toHaveCount(0)
     await diagnosis(page).getByText('Show how a client reads it').click()
     await expect(diagnosis(page).getByText('Stops at 0x0010')).toBeVisible()
     await expectBytes(grid, BROKEN)
@@ -49,7 +49,10 @@ test('two mistakes are told once each, and numbered in text, grid and tree', asy
   await expect(verdict(page).getByRole('status')).toHaveText(/^Malformed: 2 mistakes\. .*keep waiting/)
   await expect(causes(page)).toHaveText(['Size counts itself', 'Tag buffer missing in the header'])
   await expect(page.getByText('it counts its own 4 bytes')).toHaveCount(1)
-  await expect(diagnosis(page).locator('.causes ins')).toHaveText(['00 00 00 47', '00'])
+  await expect(diagnosis(page).locator('.cause-remedy')).toHaveText([
+    'Write 71, the size after all fixes.',
+    'Insert a byte 00 at 0x0014.',
+  ])
   await expect(page.locator('.text-editor [data-mistakes]')).toHaveCount(2)
   await expect(page.locator('.mark-name.cause')).toHaveText(['1size', '21 byte missing'])
   await expect(page.locator('.tree .mistake-number')).toHaveText(['1', '2'])

@@ -99,11 +99,11 @@ test('“Click a boxed value to edit it”, in the course', async ({ page }) => 
   }
 })
 
-test('“Apply the fix, then copy the corrected bytes”', async ({ page }) => {
+test('“A typical mistake”, whose fix is told once and gives bytes to copy', async ({ page }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await page.goto('decode/')
   await page.getByText('A typical mistake').click()
-  await expect(invitation(page)).toHaveText('Apply the fix, then copy the corrected bytes.')
+  await expect(invitation(page)).toHaveText('Select a byte or a field to see its description.')
   await page.getByRole('button', { name: 'Apply fix' }).click()
   await expect(verdict(page)).toContainText('Well-formed')
   await page.getByRole('button', { name: /^Copy the/ }).click()

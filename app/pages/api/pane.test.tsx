@@ -334,7 +334,7 @@ describe('the verdict', () => {
     const user = await renderApp(MISTAKE)
     await expectVerdict('Malformed: 1 mistake.')
     const causes = await within(pane('response')).findByRole('region', { name: 'Diagnosis' })
-    expect(causes.textContent).toContain('Remove the byte 00 at 0x0008')
+    expect(causes.textContent.match(/Remove.*?0x0008/g)).toEqual(['Remove the byte 00 at 0x0008'])
     await user.click(within(verdict()).getByRole('button', { name: 'Apply fix' }))
     await expectVerdict('Well-formed')
     expect(screen.queryByRole('region', { name: 'Diagnosis' })).toBeNull()

@@ -33,7 +33,7 @@ test('a frame that lacks one byte has its diagnosis and one difference', async (
   const response = Buffer.from('0000001c001200030000000100036c61620a7769726573636f706504312e3000', 'hex')
   const spec = 'size%2Bheader%2Bbody~request~18~3'
   await renderApp(`compare/?a=${spec}&b=${spec}#${encodeFragment({ request, response })}`)
-  expect((await screen.findByRole('region', { name: 'Diagnosis' })).textContent).toMatch(/Insert at 0x0011/)
+  expect((await screen.findByRole('region', { name: 'Diagnosis' })).textContent).toMatch(/Insert a byte 00 at 0x0011/)
   expect(find('.error-note').textContent).toMatch(/departs from A at 0x0011, in header.tagged_fields. $/)
   expect(summary().trim()).toBe('− 1 removed')
 })

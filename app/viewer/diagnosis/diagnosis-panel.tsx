@@ -11,10 +11,11 @@ import {
   formatNumber,
   formatQuantity,
   formatRewrite,
+  type FrameSpec,
+  isFixTold,
   type Layout,
   listRepairs,
   type OfferedRepair,
-  type Range,
   specLabel,
 } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
@@ -75,7 +76,9 @@ function ExplanationItem({ explanation, all, layout, onStep }: ExplanationItemPr
           </Button>
         )}
       </div>
-      <div className="explanation-fix">{repair && <FixPreview layout={layout} repair={repair} />}</div>
+      <div className="explanation-fix">
+        {repair && !isFixTold(explanation) && <FixPreview layout={layout} repair={repair} />}
+      </div>
       {isNewRewrite && <RewriteOffer repair={second} layout={layout} onStep={onStep} />}
     </li>
   )
@@ -165,13 +168,10 @@ export function DiagnosisPanel({ frame }: { readonly frame: JudgedFrame }) {
 
 /** What the verdict's own explanation offers besides Apply fix: the rest of its changes, and reading the bytes as they are. */
 function TakenExplanation({ frame, onStep }: Pick<ExplanationItemProps, 'onStep'> & { readonly frame: JudgedFrame }) {
-  const { explanation, mistakes = [] } = frame.verdict
-  const layout = useDocument(frame.shown.document, (state) => state.layout)
+  const { explanation } = frame.verdict
+  const { layout, spec } = useDocument(frame.shown.document, (state) => state)
   if (!explanation) return null
   const [repair] = listRepairs(explanation)
-  // The causes give the new size in words.
-  const isTold = ({ start, end }: Range): boolean =>
-    (start === 0 && end === 4) || mistakes.some(({ range, replacement }) => replacement && range?.start === start)
   return (
     <>
       {offersAsIs(explanation) && !frame.keepsSpec && (
@@ -183,7 +183,7 @@ function TakenExplanation({ frame, onStep }: Pick<ExplanationItemProps, 'onStep'
           Decode this way, without a fix
         </button>
       )}
-      {repair && !repair.fix.changes.every(isTold) && (
+      {repair && !(frame.verdict.mistakes && isFixTold(explanation)) && (
         <details onToggle={revealIfOpen}>
           <summary>What the fix changes</summary>
           <FixPreview layout={layout} repair={repair} />

@@ -19,7 +19,7 @@ import { withFieldNames } from '../../text/row-labels.ts'
 import type { ExplainedCause } from '../../workers/paste-types.ts'
 import { prefixLength } from '../grid/leaves.ts'
 
-/** Longer places and changes are not marked or shown byte by byte. */
+/** Longer places and changes are not marked byte by byte. */
 const MAX_MISTAKE_BYTES = 16
 
 /** Returns `path` if the layout has such a row, and otherwise the path of the row at `offset`. */

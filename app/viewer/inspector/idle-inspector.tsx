@@ -22,18 +22,17 @@ interface IdleInspectorProps {
 export function IdleInspector({ bytes: { document, meant }, isMissing, purpose }: IdleInspectorProps) {
   const layout = useDocument(document, (state) => meant ?? state.layout)
   const encoding = purpose === 'listing' ? undefined : describeEncoding(layout)
-  const isEditor = purpose === 'editing'
+  // The values of a frame as it was meant have no editors.
+  const isEditor = purpose === 'editing' && !meant
   return (
     <div className="inspector-brief inspector-idle">
       {encoding !== undefined && (
         <TextColumn title={layout.subject.schema ? 'Encoding of this version' : 'Encoding'} text={encoding} />
       )}
-      <Column title={meant ? 'Next step' : isEditor ? 'Try it' : 'Inspector'}>
+      <Column title={isEditor ? 'Try it' : 'Inspector'}>
         <p>
           <Phrase>{isMissing && 'The selected field is not in these bytes. '}</Phrase>
-          {meant ? (
-            <Phrase>Apply the fix, then copy the corrected bytes.</Phrase>
-          ) : isEditor ? (
+          {isEditor ? (
             <Invitation documentId={document.id} layout={layout} isShort={isMissing} />
           ) : (
             <Phrase>Select a byte or a field to see its description.</Phrase>

@@ -23,5 +23,16 @@ it('names the tagged field that has a stale size', async () => {
   )
   expect(status).toBe(1)
   expect(out).toContain('Cause: The tagged field NodeEndpoints has 21 bytes')
-  expect(out).toContain('At 0x0010 write 15 instead of 1f')
+  expect(out).toContain('Write 0x15 at 0x0010.')
+  // The cause has told the whole fix.
+  expect(out).not.toContain('instead of')
+})
+
+it('words the fix of an alternative once too', async () => {
+  const { out } = await runWith(
+    ['decode'],
+    '0000001c 0003 0009 00000007 0004 6c6f6f6d 00 02 06 6f7264657273 00 01 00 00 00',
+  )
+  expect(out).toMatch(/^Alternatives:\n.* Insert 0x01 at 0x001a\. The size becomes 29\.$/m)
+  expect(out).not.toMatch(/At 0x\w+ (insert|write)/)
 })

@@ -1,6 +1,5 @@
 /** Applies fixes as replacements of bytes, then corrects the frame's size, and gives the smallest range that changes. */
 import { growthOf, sameBytes, type Splice } from '../../bytes/byte-arrays.ts'
-import type { Range } from '../../bytes/range.ts'
 import type { Fix } from '../diagnosis.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { hasSize } from '../../frame/frame-spec.ts'
@@ -28,8 +27,6 @@ export function integerBytes(value: bigint, width: number): Uint8Array {
 
 export const isEffective = (bytes: Uint8Array, change: Splice): boolean =>
   !sameBytes(bytes.subarray(change.start, change.end), change.bytes)
-
-export const isSizeChange = ({ start, end }: Range): boolean => start === 0 && end === 4
 
 /** Adds a change of the size prefix, if the format has one and it would be wrong after the other changes. */
 export function withSizeChange(bytes: Uint8Array, changes: readonly Splice[], spec: FrameSpec): readonly Splice[] {

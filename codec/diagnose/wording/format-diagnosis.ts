@@ -13,9 +13,8 @@ import type {
   ExplanationCode,
   RootCause,
 } from '../diagnosis.ts'
-import { WHOLE_FRAME_CODES } from '../diagnosis.ts'
+import { isSizeChange, WHOLE_FRAME_CODES } from '../diagnosis.ts'
 import { int32At } from '../../bytes/numbers.ts'
-import { isSizeChange } from '../hypotheses/change-bytes.ts'
 import { fieldNameOf } from '../../layout/path.ts'
 import { type SentenceContext, SENTENCES, TITLES } from './explanation-texts.ts'
 import { withRewriteAdvice } from './format-rewrite.ts'
