@@ -14,7 +14,10 @@ test('a response that fits several APIs is called none of them until one is chos
   await paste(page, '0000000a 00000007 00000000 0000')
   await expect(verdict(page).getByRole('status')).toHaveText(/^Well-formed\. Decoding it as .+ is a guess/)
   await page.getByText('Other ways to decode it', { exact: true }).click()
-  await page.getByRole('button', { name: 'Decode this way' }).first().click()
+  await page
+    .getByRole('button', { name: /^Decode as / })
+    .first()
+    .click()
   await expect(verdict(page).getByRole('status')).toHaveText('Well-formed')
 })
 

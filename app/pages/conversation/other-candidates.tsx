@@ -6,6 +6,7 @@ import { selectionStore } from '../../document/selection.ts'
 import { useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { Button } from '../../ui/button.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
+import { asPartOfSentence } from '../../viewer/diagnosis/verdict.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 
 const FIRST_LISTED_COUNT = 4
@@ -53,28 +54,28 @@ export function OtherCandidates({ frame, document }: { readonly frame: FoundFram
   const mayHaveErrors = frame.spec.format !== UNRECOGNISED_FORMAT
   const others = frame.candidates.filter((one) => !same(one) && !one.isAbsurd && (one.clean || mayHaveErrors))
   const groups = groupCandidates(others)
-  const [all, setAll] = useState(false)
+  const [showsAll, setShowsAll] = useState(false)
   if (others.length === 0) return null
   return (
     <section className="other-candidates" aria-label="Alternatives">
       <p>{headingOf(frame.sure || frame.openVersions !== undefined, others)}</p>
       <ol>
-        {groups.slice(0, all ? undefined : FIRST_LISTED_COUNT).map(({ best: { spec, clean }, versions }) => (
+        {groups.slice(0, showsAll ? undefined : FIRST_LISTED_COUNT).map(({ best: { spec, clean }, all, versions }) => (
           <li key={`${specLabel(spec)} ${spec.format}`}>
-            <Phrase as="span">
-              <bdi translate="no">{specLabel(spec, versions)}</bdi>
-              {spec.format === 'body' && ', body only'}
-              {spec.format === 'header+body' && ', without its size'}
-              {!clean && <small> has errors</small>}
-            </Phrase>
             <Button variant="line" onClick={() => document.replace({ spec: bareSpec(spec) })}>
-              Decode this way
+              <Phrase as="span">
+                Decode as <bdi translate="no">{asPartOfSentence(specLabel(spec))}</bdi>
+                {spec.format === 'body' && ', body only'}
+                {spec.format === 'header+body' && ', without its size'}
+              </Phrase>
             </Button>
+            {!clean && <small>has errors</small>}
+            {clean && all.length > 1 && versions !== '' && <small>{`fits ${versions}`}</small>}
           </li>
         ))}
       </ol>
-      {groups.length > FIRST_LISTED_COUNT && !all && (
-        <Button onClick={() => setAll(true)}>{`Show ${groups.length - FIRST_LISTED_COUNT} more`}</Button>
+      {groups.length > FIRST_LISTED_COUNT && !showsAll && (
+        <Button onClick={() => setShowsAll(true)}>{`Show ${groups.length - FIRST_LISTED_COUNT} more`}</Button>
       )}
     </section>
   )

@@ -29,6 +29,7 @@ import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
 import { afterRepair, type FrameVerdict, needsCard, type NextStep } from './verdict.ts'
 import { Causes } from './causes.tsx'
 import { FixPreview, offsetText } from './fix-preview.tsx'
+import { nameDecoding } from './name-decoding.ts'
 import { findPath } from './mistakes.ts'
 import { type FrameRemark, listOtherExplanations, listRemarks } from './remarks.ts'
 import { type JudgedFrame, nameReader } from './use-verdicts.ts'
@@ -40,6 +41,8 @@ interface ExplanationItemProps {
   /** All explanations of the frame. */
   readonly all: readonly Explanation[]
   readonly layout: Layout
+  /** How the bytes are decoded now. */
+  readonly spec: FrameSpec
   readonly onStep: (next: NextStep) => void
 }
 
@@ -47,7 +50,7 @@ interface ExplanationItemProps {
 const offersAsIs = ({ asIs, rewrite }: Explanation): boolean => asIs && !rewrite
 
 /** One explanation of broken bytes: what it means, and the ways to follow it. */
-function ExplanationItem({ explanation, all, layout, onStep }: ExplanationItemProps) {
+function ExplanationItem({ explanation, all, layout, spec, onStep }: ExplanationItemProps) {
   const { asIs, problems } = explanation
   const [repair, second] = listRepairs(explanation)
   const isNewRewrite = second?.rewrite && all[findSameRewrite(all, second.rewrite)] === explanation
@@ -67,7 +70,7 @@ function ExplanationItem({ explanation, all, layout, onStep }: ExplanationItemPr
       <div className="explanation-actions">
         {offersAsIs(explanation) && (
           <Button variant="line" onClick={() => onStep({ bytes, spec: bareSpec(explanation) })}>
-            Decode this way
+            {nameDecoding(explanation, spec)}
           </Button>
         )}
         {repair && (
@@ -180,7 +183,7 @@ function TakenExplanation({ frame, onStep }: Pick<ExplanationItemProps, 'onStep'
           className="diagnosis-as-is"
           onClick={() => onStep({ bytes: layout.bytes, spec: bareSpec(explanation) })}
         >
-          Decode this way, without a fix
+          {nameDecoding(explanation, spec)}
         </button>
       )}
       {repair && !(frame.verdict.mistakes && isFixTold(explanation)) && (
@@ -207,6 +210,7 @@ function OtherExplanations({ frame, onStep }: Pick<ExplanationItemProps, 'onStep
           explanation={explanation}
           all={frame.diagnosis?.explanations ?? others}
           layout={layout}
+          spec={state.spec}
           onStep={onStep}
         />
       ))}

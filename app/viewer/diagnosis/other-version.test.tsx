@@ -31,7 +31,7 @@ async function openInEditor(user: User): Promise<() => string[]> {
 it('offers the fix in place of another version, as one undo step', async () => {
   const user = await paste(REQUEST, AS_V3)
   expect((await findDiagnosis()).textContent).toContain('Key ("billing") repeats the request.')
-  expect(screen.queryByText(/Decode this way/)).toBeNull()
+  expect(screen.queryByText(/^Decode as/)).toBeNull()
   await user.click(within(verdict()).getByRole('button', { name: 'Apply fix' }))
   await expectVerdict('Well-formed')
   await user.click(screen.getByRole('button', { name: /^Undo/ }))
@@ -74,7 +74,7 @@ it('gives no tick to a pair that is decoded in two versions, and opens both fram
   const user = await paste(request, AS_V3)
   expect((await findDiagnosis()).textContent).toContain('There is no fix: the request has 2 elements')
   expect(screen.queryByRole('button', { name: 'Apply fix' })).toBeNull()
-  await user.click(screen.getByRole('button', { name: 'Decode this way, without a fix' }))
+  await user.click(screen.getByRole('button', { name: 'Decode as v3' }))
   await waitFor(() => expect(verdict().dataset.level).toBe('warning'))
   expect(await screen.findAllByText('The response is decoded as v3, but the request has v4.')).not.toEqual([])
   expect((await openInEditor(user))()).toEqual([`v4 ${request}`, `v4 ${AS_V3}`])
@@ -88,7 +88,7 @@ it('opens a refusal of ApiVersions as v0 beside its request', async () => {
   const refusal = { errorCode: 35, apiKeys: [{ apiKey: 18, maxVersion: 2 }] }
   const response = hexEncode(encodeFrame({ ...message, side: 'response', version: 0, body: refusal }))
   const user = await paste(request, response)
-  await user.click(await screen.findByRole('button', { name: 'Decode this way, without a fix' }))
+  await user.click(await screen.findByRole('button', { name: 'Decode as v0' }))
   await waitFor(() => expect(`${verdict().dataset.level!} ${verdict().getAttribute('aria-busy')!}`).toBe('ok false'))
   expect((await openInEditor(user))()).toEqual([`v3 ${request}`, `v0 ${response}`])
 })
