@@ -10,9 +10,9 @@ it('explains a log without bytes on standard error, and makes no frame of it', a
   const { status, out, notes } = await runWith(['decode'], LOG)
   expect({ status, out }).toEqual({ status: 1, out: '' })
   expect(notes).toMatch(/^This text has 2 error messages of librdkafka, and no bytes\./)
-  expect(notes).toContain('UNKNOWN_MEMBER_ID (error 25; not routine; line 1)')
+  expect(notes).toContain('UNKNOWN_MEMBER_ID (error 25; needs attention; line 1)')
   expect(notes).toContain('Look for "MAXPOLL"')
-  expect(notes).toContain('Connection closed (no error code; often routine; line 2)')
+  expect(notes).toContain('Connection closed (often routine; line 2)')
   expect(notes).toContain('docs/get-the-bytes.md#librdkafka')
   expect(notes).not.toContain('nothing here looks like bytes')
 })
@@ -40,7 +40,7 @@ it('explains one line of a log in JSON, which is no record value', async () => {
 it('explains the errors beside a frame, and takes the exit status from the frame', async () => {
   const { status, out, notes } = await runWith(['decode'], `${LOG}\nI sent 0000000a001200000000000affff`)
   expect([status, out.split(',')[0]]).toEqual([0, 'ApiVersions request v0'])
-  expect(notes).toContain('UNKNOWN_MEMBER_ID (error 25; not routine; line 1)')
+  expect(notes).toContain('UNKNOWN_MEMBER_ID (error 25; needs attention; line 1)')
   expect(notes).not.toContain('no bytes')
 })
 

@@ -65,7 +65,7 @@ function answerLines(answer: ErrorAnswer, isCounted: boolean): string[] {
   const counted = count === 1 ? `line ${line}` : `${formatQuantity(count, 'line')}, first in line ${line}`
   const where = isCounted ? counted : `first in line ${line}`
   return [
-    `${name} (${code === null ? 'no error code' : `error ${code}`}; ${ROUTINE_LABELS[routine].toLowerCase()}; ${where})`,
+    `${name} (${code === null ? '' : `error ${code}; `}${ROUTINE_LABELS[routine].toLowerCase()}; ${where})`,
     `  ${meaning}`,
     ...(causes.length > 0
       ? [`  Usual ${causes.length === 1 ? 'cause' : 'causes'}:`, ...causes.flatMap(causeLines)]

@@ -8,7 +8,7 @@ const RECORD = '34 00 f0e7f7dd5b 06 0e 746573744b6579 12 7465737456616c7565 00'
 
 test('a record is guessed, edited with its lengths, and shared as a record', async ({ page }) => {
   await paste(page, RECORD)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Probably record')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Probably a record')
   await expect(page.locator('[data-path="records[0].offsetDelta"]')).toContainText('delta to the base offset')
   const key = page.locator('.tree [data-path="records[0].key"]')
   await key.locator('.row-name').click()

@@ -165,7 +165,7 @@ describe('tab and tree', () => {
 
   it('are Both with the compact tree for a pasted pair', async () => {
     await renderApp(MISTAKE)
-    await expectVerdict('Malformed: 1 mistake.')
+    await expectVerdict('Response is malformed: 1 mistake.')
     expect(tab('Both').getAttribute('aria-selected')).toBe('true')
     expect(document.querySelector('.is-every-field')).toBeNull()
   })
@@ -332,7 +332,7 @@ describe('the verdict', () => {
 
   it('shows the cause above the tree of a paste, until the fix', async () => {
     const user = await renderApp(MISTAKE)
-    await expectVerdict('Malformed: 1 mistake.')
+    await expectVerdict('Response is malformed: 1 mistake.')
     const causes = await within(pane('response')).findByRole('region', { name: 'Diagnosis' })
     expect(causes.textContent.match(/Remove.*?0x0008/g)).toEqual(['Remove the byte 00 at 0x0008'])
     await user.click(within(verdict()).getByRole('button', { name: 'Apply fix' }))

@@ -88,7 +88,7 @@ export const StepPanel = ({ step: { id, title, text, rows, state, frames }, numb
             <StateSectionView
               key={i}
               section={section}
-              note={i === 0 ? 'after this step; italics are inferred' : ''}
+              note={i === 0 ? 'after this step; inferred values are in italics' : ''}
               isBrief
             />
           ))}

@@ -35,7 +35,7 @@ it('offers the fix in place of another version, as one undo step', async () => {
   await user.click(within(verdict()).getByRole('button', { name: 'Apply fix' }))
   await expectVerdict('Well-formed')
   await user.click(screen.getByRole('button', { name: /^Undo/ }))
-  await expectVerdict('Malformed')
+  await expectVerdict('Response is malformed')
   await user.click(await within(verdict()).findByRole('button', { name: 'Apply fix' }))
   await expectVerdict('Well-formed')
   expect((await openInEditor(user))()).toEqual([`v4 ${REQUEST}`, `v4 ${AS_V4}`])

@@ -57,6 +57,12 @@ async function sayFixed(document: ByteDocument): Promise<void> {
 const describeFix = ({ mistakes, fault }: FrameVerdict): string | undefined =>
   mistakes?.map((one) => `${titleOfCause(one)}.`).join(' ') ?? fault?.fix
 
+/** What stands before a title that must name its frame, and the title. `Malformed` has a colon of its own. */
+function withSubject(name: string, title: string): [lead: string, title: string] {
+  const sentence = title.replace(/^Malformed(?=[:.])/, `${name} is malformed`)
+  return [sentence === title ? `${name}: ` : '', sentence]
+}
+
 interface VerdictSlotProps {
   readonly frame: JudgedFrame
   /** Whether a problem has to name its frame, because two are shown. */
@@ -67,12 +73,14 @@ interface VerdictSlotProps {
 
 export function VerdictSlot({ frame, namesFrame, mismatched }: VerdictSlotProps) {
   const { verdict, isPending } = frame
-  const { level, title, note, fix } = verdict
+  const { level, note, fix } = verdict
   const sentence = useRef<HTMLParagraphElement>(null)
   // There the panel has the button.
   const isPhone = useMedia(NARROW)
   const isOk = level === 'ok'
   const warning = mismatched === frame ? frame.firstWarning : undefined
+  const isNamed = namesFrame && !verdict.namesSide && (!isOk || verdict.isCalm)
+  const [lead, title] = isNamed ? withSubject(frame.name, verdict.title) : ['', verdict.title]
   const onFix = (): void => {
     if (fix) applyFix(frame, fix)
     // The button is about to unmount, which would lose the focus.
@@ -83,7 +91,7 @@ export function VerdictSlot({ frame, namesFrame, mismatched }: VerdictSlotProps)
     <div className="verdict" role="group" aria-label="Verdict" aria-busy={isPending} data-level={level}>
       <Icon name={verdict.isCalm ? 'info' : level} />
       <p ref={sentence} role="status" tabIndex={-1} title={verdict.mistakes ? note : (verdict.fault?.cause ?? note)}>
-        <Phrase>{namesFrame && !verdict.namesSide && (!isOk || verdict.isCalm) && `${frame.name}: `}</Phrase>
+        <Phrase>{lead}</Phrase>
         {warning ? (
           <button
             type="button"

@@ -296,9 +296,12 @@ function judgeProblem(state: JudgedState, problem: Problem): FrameVerdict {
   }
 }
 
-/** The names of APIs, structures and products keep their case. */
+/** The names of APIs, structures and products keep their case, and take no article. */
 export const asPartOfSentence = (name: string): string =>
-  name.replace(/^(?:Record|Metadata record|Text|Integer|Floating-point)\b/, (words) => words.toLowerCase())
+  name
+    .replace(/^(?:Text|Record batches)\b/, (words) => words.toLowerCase())
+    .replace(/^Integer\b/, 'an integer')
+    .replace(/^(?:Record|Metadata record|Floating-point)\b/, (words) => `a ${words.toLowerCase()}`)
 
 export const describeGuess = (spec: FrameSpec, openVersions?: string): string =>
   openVersions

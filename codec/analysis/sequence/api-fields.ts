@@ -49,6 +49,14 @@ const SHARE_STATES = each(
 )
 const JOINS = when('MemberEpoch', isZero, name('GroupId'))
 
+/** A negative epoch is a code for leaving the group (KIP-848), which `table` names. */
+const memberEpoch = (table: string): Picker[] => [
+  when('MemberEpoch', (epoch) => Number(epoch) >= 0, field('MemberEpoch', { as: 'epoch' })),
+  when('MemberEpoch', (epoch) => Number(epoch) < 0, field('MemberEpoch', { as: '', table })),
+]
+const SENT_EPOCH = memberEpoch('member-epochs')
+const ANSWERED_EPOCH = memberEpoch('answered-member-epochs')
+
 const API_FIELDS: Readonly<Record<string, Sides>> = {
   Produce: [
     [
@@ -116,12 +124,12 @@ const API_FIELDS: Readonly<Record<string, Sides>> = {
   OffsetCommit: [[COMMITTED], []],
   OffsetFetch: [[assignment('Topics', '', false)], [partitions(field('CommittedOffset'))]],
   ConsumerGroupHeartbeat: [
-    [JOINS, field('MemberEpoch', { as: 'epoch' }), assignment('TopicPartitions', 'owns')],
-    [ifAccepted(field('MemberEpoch', { as: 'epoch' })), assignment('TopicPartitions', 'assigned')],
+    [JOINS, ...SENT_EPOCH, assignment('TopicPartitions', 'owns')],
+    [ifAccepted(...ANSWERED_EPOCH), assignment('TopicPartitions', 'assigned')],
   ],
   StreamsGroupHeartbeat: [
-    [JOINS, field('MemberEpoch', { as: 'epoch' }), assignment('ActiveTasks', 'runs')],
-    [ifAccepted(field('MemberEpoch', { as: 'epoch' })), assignment('ActiveTasks', 'assigned')],
+    [JOINS, ...SENT_EPOCH, assignment('ActiveTasks', 'runs')],
+    [ifAccepted(...ANSWERED_EPOCH), assignment('ActiveTasks', 'assigned')],
   ],
 
   InitProducerId: [[name('TransactionalId'), EPOCH], [ifAccepted(field('ProducerId'), EPOCH)]],
@@ -132,8 +140,8 @@ const API_FIELDS: Readonly<Record<string, Sides>> = {
   WriteTxnMarkers: [[each('Markers', flag('TransactionResult', 'commit', 'abort'), EPOCH, assignment('Topics'))], []],
 
   ShareGroupHeartbeat: [
-    [JOINS, field('MemberEpoch', { as: 'epoch' })],
-    [ifAccepted(field('MemberEpoch', { as: 'epoch' })), assignment('TopicPartitions', 'assigned')],
+    [JOINS, ...SENT_EPOCH],
+    [ifAccepted(...ANSWERED_EPOCH), assignment('TopicPartitions', 'assigned')],
   ],
   ShareFetch: [
     [partitions(ACKNOWLEDGED), SHARE_SESSION],

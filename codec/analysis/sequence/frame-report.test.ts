@@ -203,3 +203,14 @@ it.each([
   const bare = decodeAs(Uint8Array.of(0, 0, 0, authBytes.length, ...authBytes), { format: 'reading:sasl-frame' })
   expect([framed, bare].map((layout) => textOf(labelFrame(layout)))).toEqual([label, label])
 })
+
+it.each([
+  [-1, 'leave the group', 'has left'],
+  [-2, 'leave for a while', 'has left for a while'],
+  [3, 'epoch 3', 'epoch 3'],
+])('a heartbeat with the epoch %i is labelled “%s”', (memberEpoch, sent, answered) => {
+  const spec = { side: 'request', apiKey: getApi('ConsumerGroupHeartbeat')!.apiKey, version: 1 } as const
+  const request = decodeFrame(encodeFrame({ ...spec, header: { correlationId: 1 }, body: { memberEpoch } }), spec)
+  const layouts = [request, response('ConsumerGroupHeartbeat', 1, { memberEpoch })]
+  expect(layouts.map((layout) => textOf(labelFrame(layout)))).toEqual([sent, answered])
+})

@@ -11,6 +11,6 @@ export function describeRecognition({
   unfitApiKey,
 }: Pick<FoundFrame, 'spec' | 'isHinted' | 'unfitApiKey'>): string | undefined {
   if (unfitApiKey !== undefined) return `No version of ${nameApi(unfitApiKey)} fits these bytes.`
-  if (isHinted && spec.apiKey === undefined) return 'Read in the format that the text beside the bytes names.'
-  return isHinted && `Read as ${nameApi(spec.apiKey)} because the text beside the bytes names that API.`
+  if (isHinted && spec.apiKey === undefined) return 'Decoded in this format because the surrounding text names it.'
+  return isHinted && `Decoded as ${nameApi(spec.apiKey)} because the surrounding text names that API.`
 }

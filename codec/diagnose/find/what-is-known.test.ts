@@ -252,7 +252,7 @@ describe('a name in the text', () => {
   it('makes nothing certain, and is given as the reason', async () => {
     const [found] = await framesIn('deleteGroupsResponse = "0000000000000001000c676c617a652d6d69786572730045"')
     expect(found).toMatchObject({ sure: false, spec: { format: 'body', apiKey: getApi('DeleteGroups')!.apiKey } })
-    expect(describeRecognition(found!)).toContain('DeleteGroups because the text')
+    expect(describeRecognition(found!)).toContain('DeleteGroups because the surrounding text')
   })
 
   it.each([

@@ -63,7 +63,7 @@ it('keeps the API and version of a request when the layout of its response is ch
 
 it('says that the text names the API, and keeps that API while it fits a choice', async () => {
   const user = await pasteAndChange(`deleteGroupsResponse = "${BODY}"`)
-  await screen.findByText('Read as DeleteGroups because the text beside the bytes names that API.')
+  await screen.findByText('Decoded as DeleteGroups because the surrounding text names that API.')
   await user.selectOptions(list('Side'), 'response')
   await screen.findByRole('button', { name: 'Reset' })
   expect([list('API').value, list('API').getAttribute('aria-description')]).toEqual([

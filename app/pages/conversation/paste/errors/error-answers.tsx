@@ -42,7 +42,7 @@ export async function loadSelectedError(): Promise<ComponentType<SelectedErrorPr
         <header>
           <h2 tabIndex={-1}>
             <Phrase>
-              {renderName(answer)} <small>{answer.code === null ? 'no error code' : `error ${answer.code}`}</small>
+              {renderName(answer)} {answer.code !== null && <small>{`error ${answer.code}`}</small>}
             </Phrase>
           </h2>
           <Routine {...answer} />
