@@ -78,7 +78,7 @@ export function readAfterEntries(source: SourceText, { form, isToolOutput }: Ear
   if (entries && !isInputProblem(entries)) return { ...withRest(source, entries, 0), alternatives: [] }
   const skips = new Skips(source)
   skips.addTrimmed(0, source.text.length, 'prose')
-  return { ...withRest(source, { form, chunks: [], skipped: skips.list() }, 0), alternatives: [] }
+  return { ...withRest(source, { form, chunks: [], skipped: skips.list() }, 0, form !== 'text'), alternatives: [] }
 }
 
 const isChunk = (item: Item): item is InputChunk => 'bytes' in item
@@ -125,8 +125,10 @@ function endsValue(source: SourceText, entry: Item, outer: Item): boolean {
   return isOpenEnded && !isDocument && source.lineAt(extentOf(entry).start) > source.lineAt(start)
 }
 
-function withRest(source: SourceText, reading: Reading, round: number): Reading {
-  const rest = readRest(source, reading, round)
+const hasEntries = ({ documents, chunks }: Reading): boolean => documents !== undefined || chunks.some(isStructured)
+
+function withRest(source: SourceText, reading: Reading, round: number, isAmongEntries?: boolean): Reading {
+  const rest = readRest(source, reading, round, isAmongEntries)
   return rest ? mergeOnce(source, reading, rest) : reading
 }
 
@@ -136,13 +138,18 @@ const MAY_HOLD_MORE = new RegExp(
 )
 
 /** What is worth adding from the text that a reading leaves. */
-function readRest(source: SourceText, reading: Reading, round: number): Reading | undefined {
+function readRest(
+  source: SourceText,
+  reading: Reading,
+  round: number,
+  isAmongEntries = hasEntries(reading),
+): Reading | undefined {
   const unread = reading.skipped.filter(isUnread)
   if (round >= MAX_ROUNDS || !unread.some(({ start, end }) => MAY_HOLD_MORE.test(source.text.slice(start, end))))
     return undefined
   const rest = restOf(source, reading)
   // A client that logs its messages or records also mentions their values in other lines.
-  const takesValues = !reading.documents && !reading.chunks.some(isStructured)
+  const takesValues = !isAmongEntries
   const isWorthReading =
     sumLengths(unread) <= MAX_MIXED_LENGTH || source.log?.strays.takeBytesIn(source, unread) === true
   if (!isWorthReading && !samplesHaveBytes(rest.text, takesValues)) return undefined

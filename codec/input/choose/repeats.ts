@@ -32,26 +32,52 @@ export function mergeOnce(source: SourceText, known: Reading, found: Reading): R
     const { bytes, form = found.form } = chunk
     // The Java client logs that list after the response.
     if (form === 'version-list') return hasMessages
+    if (hasMessages && isReceivedPiece(source, chunk, known.chunks)) return true
     if (shown.length === 0 || bytes.length < MIN_FRAME_BYTES || isStructured(chunk)) return false
     const hex = hexEncode(bytes, ' ')
     const isQuotation = !resemblesFrame(bytes) && shown.some((other) => other.hex.indexOf(hex) > SIZE_LENGTH)
     return isQuotation || shown.some((other) => other.hex.includes(hex) && isOtherView(chunk, other.chunk))
   }
   const repeats = new Set<Item>(found.chunks.filter(isRepeated))
+  const describedBytes = new Map<InputChunk, number>()
+  for (const { chunk, bytes } of twins.values())
+    describedBytes.set(chunk, (describedBytes.get(chunk) ?? 0) + bytes.length)
   const chunks = known.chunks.map((message) => {
     const twin = twins.get(message)
     if (!twin) return message
-    // Bytes with several frames stay together.
-    const isAlone = twin.length === twin.chunk.bytes.length
-    repeats.add(isAlone ? twin.chunk : message)
-    if (!isAlone || message.holes.length === 0) return message
+    // Bytes with several frames stay together, unless each of them has its message.
+    const isDescribed = describedBytes.get(twin.chunk) === twin.chunk.bytes.length
+    repeats.add(isDescribed ? twin.chunk : message)
+    if (!isDescribed || message.holes.length === 0) return message
     const { omitsRecords: _, ...described } = message
-    return { ...described, bytes: twin.chunk.bytes, holes: [] }
+    return { ...described, bytes: twin.bytes, holes: [] }
   })
   const [first, second] = [{ ...known, chunks }, found].map((one) =>
     keepOnly(source, one, (item) => !repeats.has(item), 'repeat'),
   )
   return merge(source, first!, second!)
+}
+
+const EDGE_BYTES = 16
+/** Other threads can log this many messages while a large response arrives. */
+const MAX_MESSAGES_BETWEEN = 200
+
+/** kafka-python logs each read from its socket. A large response takes several, and is then logged whole. */
+function isReceivedPiece(source: SourceText, chunk: InputChunk, messages: readonly InputChunk[]): boolean {
+  const { bytes } = chunk
+  const { start } = extentOf(chunk)
+  if (!/ Recv: (?:b["'])?$/.test(source.text.slice(Math.max(0, start - 9), start)) || areFrames(bytes)) return false
+  const next = messages.findIndex((message) => extentOf(message).start > start)
+  const later = next < 0 ? [] : messages.slice(next, next + MAX_MESSAGES_BETWEEN)
+  return [bytes.subarray(0, EDGE_BYTES), bytes.subarray(-EDGE_BYTES)].every((edge) =>
+    later.some((message) => message.frame?.side === 'response' && includesBytes(message.bytes, edge)),
+  )
+}
+
+function includesBytes(bytes: Uint8Array, part: Uint8Array): boolean {
+  for (let at = bytes.indexOf(part[0]!); at >= 0; at = bytes.indexOf(part[0]!, at + 1))
+    if (part.every((byte, i) => bytes[at + i] === byte)) return true
+  return false
 }
 
 /** A request's key, version and correlation id, or a response's correlation id. */
@@ -61,7 +87,7 @@ const identityAt = (bytes: Uint8Array, at: number, isRequest: boolean): string =
 /** A frame of a chunk. */
 interface Twin {
   readonly chunk: InputChunk
-  readonly length: number
+  readonly bytes: Uint8Array
 }
 
 /** The frame that each logged message describes, if the text has its bytes too. */
@@ -70,7 +96,7 @@ function findTwins(messages: readonly InputChunk[], chunks: readonly InputChunk[
   for (const chunk of chunks.filter((one) => !isStructured(one) && areFrames(one.bytes)))
     for (let at = 0, length; at < chunk.bytes.length; at += length) {
       length = 4 + int32At(chunk.bytes, at)
-      const twin = { chunk, length }
+      const twin = { chunk, bytes: chunk.bytes.subarray(at, at + length) }
       // A Produce response can begin like a request header, so only the message shows the side.
       for (const isRequest of [true, false]) {
         const identity = identityAt(chunk.bytes, at + 4, isRequest)
@@ -84,7 +110,7 @@ function findTwins(messages: readonly InputChunk[], chunks: readonly InputChunk[
     if (!logged || !frame) continue
     const waiting = frames.get(identityAt(bytes, holes[0]?.at === 0 ? 0 : 4, frame.side === 'request')) ?? []
     while (taken.has(waiting[0]!)) waiting.shift()
-    const fits = (one: Twin): boolean => !taken.has(one) && (holes.length > 0 || one.length === bytes.length)
+    const fits = (one: Twin): boolean => !taken.has(one) && (holes.length > 0 || one.bytes.length === bytes.length)
     const index = waiting.slice(0, MAX_PARTS).findIndex(fits)
     const [twin] = index < 0 ? [] : waiting.splice(index, 1)
     if (!twin) continue

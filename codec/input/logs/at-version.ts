@@ -8,8 +8,10 @@ export type LoggedFields = Record<string, Value>
 /** The fields of this version. Those after a truncation are marked as missing; other absent ones get their default. */
 export function atVersion(struct: ResolvedStruct, fields: LoggedFields, open?: ReadonlySet<LoggedFields>): Value {
   const value: LoggedFields = {}
-  for (const { key, type, default: other } of [...struct.fields, ...struct.tagged]) {
-    const given = fields[key]
+  for (const field of [...struct.fields, ...struct.tagged]) {
+    const { key, type, default: other } = field
+    // kafka-python prints None for a tagged field that was not sent.
+    const given = fields[key] === null && struct.tagged.includes(field) && !field.nullable ? other : fields[key]
     value[key] = given === undefined ? (open?.has(fields) ? MISSING_REST : other) : inType(type, given, open)
   }
   return value

@@ -2,6 +2,7 @@
 import { concat } from '../../bytes/byte-arrays.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import type { Range } from '../../bytes/range.ts'
+import { findEndOfMessages, isOfKafkaPython, QuotedResponses } from '../logs/repeated-messages.ts'
 import { extentOf, sumLengths } from '../model/claims.ts'
 import { DUMP_FORMS } from '../dumps/hex-dump.ts'
 import { readBlocks } from '../dumps/read-blocks.ts'
@@ -55,6 +56,7 @@ export class SectionParser {
   #packets: PacketJoiner | undefined
   readonly #clock = new Clock()
   readonly #records = new RecordContext()
+  readonly #quotations = new QuotedResponses()
   /** Whether the section ends inside a dump. `#carried` is the incomplete frame from the previous section. */
   #endsInDump = false
   #carried: Uint8Array | undefined
@@ -77,6 +79,8 @@ export class SectionParser {
     this.#endsInDump = false
     const openRecord = findOpenRecord(text, sectionLength)
     if (openRecord !== undefined) return openRecord
+    // A sample does not show which messages are open.
+    if (isOfKafkaPython(text)) return sectionLength === undefined ? findEndOfMessages(text) : 0
     if (this.#form && !DUMP_FORMS.includes(this.#form)) return text.length
     for (let length = TAIL_LENGTH; ; length *= 8) {
       const from = length < text.length ? text.lastIndexOf('\n', text.length - length) + 1 : 0
@@ -118,7 +122,7 @@ export class SectionParser {
       const records = input.chunks.filter(({ printed }) => printed?.part === 'value')
       this.#isToolOutput = 2 * sumLengths(records.map(extentOf)) > source.text.length - sumLengths(prefixesOf(input))
     }
-    return joined
+    return joined && !isInputProblem(joined) ? this.#quotations.dropFrom(source, joined) : joined
   }
 
   /** As the last section can be, or one from an idle pipe. */

@@ -17,6 +17,14 @@ export interface LineContext {
   /** In a client's log: where the message went or came from, and how long the client waits for the response. */
   readonly node?: LoggedNode
   readonly timeout?: number | undefined
+  readonly exchange?: LoggedExchange | undefined
+}
+
+export interface LoggedExchange {
+  /** Its API, correlation id and client. A restart repeats it. */
+  readonly id: string
+  /** Whether the line quotes a response inside a `ClientResponse`. */
+  readonly isQuoted: boolean
 }
 
 /** A line of the Java client about a node. */
