@@ -1,4 +1,5 @@
 /** Decides for one candidate of a long log whether it is a stray. `strays.ts` says what happens to it then. */
+import { utf8Decode } from '../../bytes/utf8.ts'
 import { extentOf } from '../model/claims.ts'
 import { LITERAL_FORMS } from '../proof/logged-values.ts'
 import { hasSmallIntegers, isText, looksSerialised } from '../proof/looks-random.ts'
@@ -41,12 +42,8 @@ export function isStray(
   const proof = proofOf(bytes)
   if (proof >= PROOF.header || isLabelledAsValue(text, start)) return false
   if (form.startsWith('base64') && isInJwt(text, start)) return true
-  if (isText(bytes) && (form !== 'decimal-list' || isReadable(bytes))) {
-    // A token can be text too. Beside frames in another form, a short log gives no value for such a word either.
-    const mayBeToken =
-      isLabelledAsToken(text, start) || frames.some((frame) => frame.form !== form && isProven(frame.bytes))
-    return WORD_FORMS.test(form) && mayBeToken
-  }
+  if (isText(bytes) && (form !== 'decimal-list' || isReadable(bytes)))
+    return WORD_FORMS.test(form) && (isLabelledAsToken(text, start) || mayBeToken(bytes, form, frames))
   // An id or a histogram can begin with zeros, and then with about its length.
   const isBareList = form === 'decimal-list' && !isLabelledAsBytes(text, start) && !hasWord(bytes)
   if (isBareList || isLabelledAsId(text, start))
@@ -59,6 +56,17 @@ export function isStray(
   // Counts and decimal digits are as uneven as serialised data.
   const isNumbers = form === 'decimal-list' ? !hasWord(bytes) : /^\d+$/.test(text.slice(start, end))
   return isNumbers || !looksSerialised(bytes)
+}
+
+const JSON_TEXT = /^\s*[{[][^]*[}\]]\s*$/
+
+/**
+ * A token can be text too. A short log gives no value for such a word beside frames in another form. Before the first
+ * frame, those may still come, so only JSON counts as a value there.
+ */
+function mayBeToken(bytes: Uint8Array, form: InputForm, frames: readonly InputChunk[]): boolean {
+  const proven = frames.filter((frame) => isProven(frame.bytes))
+  return proven.length > 0 ? proven.some((frame) => frame.form !== form) : !JSON_TEXT.test(utf8Decode(bytes))
 }
 
 /** Such as the name of a topic. Counts seldom spell one. */

@@ -140,6 +140,15 @@ it.each([20, 1200])('gives no value for text in base64 beside frames in hex, in 
   expect((await scan(lines, 8000)).found).toEqual([request(5)])
 })
 
+it.each(['session token', 'refreshed with'])(
+  'gives no value for text behind "%s" long before the first frame',
+  async (label) => {
+    const word = Buffer.from('user=alice;role=admin;login=1').toString('base64')
+    const lines = logOf(3000, (i) => (i === 5 ? `${label} ${word}` : i === 2995 && `sent ${request(i)}`))
+    expect((await scan(lines, 2000)).found).toEqual([request(2995)])
+  },
+)
+
 it('counts the name of an error as no stray', async () => {
   const lines = logOf(1200, (i) => (i === 5 ? `sent ${request(i)}` : i === 900 && 'got NOT_LEADER_OR_FOLLOWER'))
   const content = await openContent(inChunks(Buffer.from(lines.join('\n')), 1000))
