@@ -108,6 +108,7 @@ export class LoggedFrames {
         ...(frame.size !== undefined && { incomplete: { size: frame.size, holes } }),
         ...(direction !== undefined && { direction }),
         ...(partner !== undefined && { partner }),
+        ...(frame.isGuess && { isTextGuessed: true }),
         ...contextOf(frame),
       }
       yield { frame: this.otherForms.track(found, index, frame.form), steps: layout.steps }

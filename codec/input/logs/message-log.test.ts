@@ -93,7 +93,7 @@ function printable(value: Value, text: string, inArray = false): Value {
 const SECRETS = 51
 
 /** A known gap: a tab at the start of a line is taken for the log's indentation, also inside a string. */
-const hasIndentedLine = (line: string): boolean => line.includes('\n\t')
+const hasIndentedLine = (line: string): boolean => /[\r\n]\t/.test(line)
 
 it('any message that Kafka prints gives its bytes again, whatever its strings have in them', () => {
   const subjects = anyFrameSubject.filter(({ apiKey }) => apiKey !== SECRETS)
@@ -111,7 +111,6 @@ it('any message that Kafka prints gives its bytes again, whatever its strings ha
       const body = printable(value, text) as StructValue
       const header = `RequestHeader(apiKey=${getApi(apiKey)!.name}, apiVersion=${version}, clientId=${clientId}, correlationId=${id}, headerVersion=2)`
       const line = `Sending request with header ${header} and timeout 30000 to node -1: ${printMessage(schema, body)} (x.NetworkClient)`
-      fc.pre(!hasIndentedLine(line))
       const whole = hexEncode(
         encodeFrame({
           side,
@@ -122,10 +121,23 @@ it('any message that Kafka prints gives its bytes again, whatever its strings ha
         }),
       )
       const { chunks } = parsed(line)
-      expect(chunks.map((chunk) => filled(chunk, whole))).toEqual([whole])
+      const isCalledGuess = hasIndentedLine(line) && chunks.length === 1 && chunks[0]!.isGuess === true
+      if (!isCalledGuess) expect(chunks.map((chunk) => filled(chunk, whole))).toEqual([whole])
     }),
     { numRuns: runs(2000) },
   )
+})
+
+it.each([
+  ['a b', undefined],
+  ['a\n\tb', true],
+  ['\r\t', true],
+])('calls a message with the string %j a guess only if that has a line break', (groupId, isGuess) => {
+  const header = 'RequestHeader(apiKey=LEAVE_GROUP, apiVersion=2, clientId=a, correlationId=1, headerVersion=1)'
+  const body = printMessage(getMessage('LeaveGroupRequest'), { groupId, memberId: '' })
+  expect(
+    parsed(`Sending request with header ${header} to node 1: ${body}`).chunks.map((chunk) => chunk.isGuess),
+  ).toEqual([isGuess])
 })
 
 it('names the comma in an array of strings without quotes, because it may be part of a string', () => {

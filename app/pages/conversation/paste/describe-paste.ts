@@ -107,7 +107,8 @@ export function describeSource(paste: Paste, pasted: Pasted, isChosen: boolean):
   const found = pasted.found!
   const { frames } = found
   const isOneFrame = frames.length === 1 && !frames[0]!.printed && !hasList(found)
-  const isGuess = frames.some(({ isTextGuessed }) => isTextGuessed) && !isChosen && !found.explanation
+  // Beside an error message, doubtful bytes are not what the heading is about.
+  const isGuess = !isChosen && frames.some(({ isTextGuessed, sure }) => isTextGuessed && (sure || !found.explanation))
   return [
     isOneFrame && describeLength(paste.documents.of(frames[0]!).source()),
     pasted.text !== '' && `${isGuess ? 'probably ' : ''}from ${nameSource(paste, pasted, found)}`,

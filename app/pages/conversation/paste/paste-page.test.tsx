@@ -218,6 +218,14 @@ it.each([
   expect(details.textContent.includes('depends on how the text was read')).toBe(isGuess)
 })
 
+it('calls a reading a guess also beside an error message', async () => {
+  const header = 'RequestHeader(apiKey=LEAVE_GROUP, apiVersion=2, clientId=a, correlationId=1, headerVersion=1)'
+  const request = `Sending request with header ${header} to node 1: LeaveGroupRequestData(groupId='a\n\tb', memberId='')`
+  await paste(`${request}\nERROR Commit failed: REBALANCE_IN_PROGRESS`)
+  await screen.findByRole('heading', { name: /1 error message/ })
+  expect(texts('.paste-reading > p')[0]).toContain('probably from')
+})
+
 it('says that an error message is not known, and links to the list of errors', async () => {
   await paste('ERROR: the flux capacitor is not aligned')
   expect((await screen.findByRole('link', { name: 'List of errors' })).getAttribute('href')).toBe('reference/errors/')
