@@ -13,6 +13,7 @@ import {
   DEPENDS_ON_READING,
   getApi,
   hexEncode,
+  isGuessedRecord,
   maskBytes,
   maskHex,
   nodeValue,
@@ -72,13 +73,14 @@ function describeFrame(
   const isFrame = layout.subject.kind === 'frame'
   const hasHeader = isFrame && layout.subject.hasHeader !== false
   const [cause] = entriesOf(frame.assessment, 'cause')
+  const isGuessedPart = found.printed !== undefined && isGuessedRecord(found.printed.record)
   return {
     side: side ?? null,
     apiKey: apiKey ?? null,
     apiName: (isFrame && apiKey !== undefined ? getApi(apiKey)?.name : schema?.name) ?? null,
     version: version ?? null,
     headerVersion: hasHeader ? (headerVersion ?? null) : null,
-    confidence: found.sure && !found.isTextGuessed ? 'certain' : 'could be',
+    confidence: found.sure && !found.isTextGuessed && !isGuessedPart ? 'certain' : 'could be',
     ...(found.line !== undefined && { line: found.line }),
     ...(found.printed && { record: printedToJson(found.printed, showSecrets) }),
     hex: maskHex(bytes, secretsIn(layout)),
