@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { hexDecode, hexEncode } from '../../bytes/hex.ts'
 import { WRITERS } from '../../testdata/paste/writers.ts'
 import { runs } from '../../testdata/runs.ts'
+import type { FoundFrame } from './found-frame.ts'
 import { findFrames } from './find-frames.ts'
 
 const REQUEST = '00000028000c00040000000d000b62696c6c696e672d737663000862696c6c696e6700000003046d2d310000'
@@ -28,8 +29,8 @@ const LINE = fc
   .tuple(fc.constantFrom(...STARTS), fc.constantFrom(...JOINTS), fc.constantFrom(...ENDS))
   .map((parts) => parts.join(''))
 
-async function read(text: string) {
-  const found = []
+async function read(text: string): Promise<FoundFrame[]> {
+  const found: FoundFrame[] = []
   for await (const frame of (await findFrames(text)).frames) found.push(frame)
   return found
 }
@@ -69,9 +70,48 @@ describe('lines that no size joins', () => {
     },
   )
 
+  const PACKED = BROKEN.replaceAll(' ', '')
+  const LITERAL = `b'${PACKED.replace(/../g, '\\x$&')}'`
+
+  it.each([
+    ['a word below', `${PACKED}\ncafe`],
+    ['a word above', `decade\n${PACKED}`],
+    ['an address', `0040 ${BROKEN}`],
+    ['an explained field below', `${BROKEN}\n00 12  # the key`],
+    ['an explained field above', `00 12  # the key\n${BROKEN}`],
+    ['a short literal below', `${LITERAL}\nb'ok'`],
+    ['a short literal above', `b'ok'\n${LITERAL}`],
+  ])('are a guess with %s', async (_, text) => {
+    expect(await isGuess(text)).toBe(true)
+  })
+
+  it.each([
+    ['a comment behind a full row', `${BROKEN} # the request\n0a`],
+    ['strings in brackets', `(${LITERAL}\n b'ok')`],
+    ['strings with an operator', `${LITERAL} +\nb'ok'`],
+  ])('are certain with %s', async (_, text) => {
+    expect(await isGuess(text)).toBe(false)
+  })
+
   it('keep an extra byte that is alone in the last row', async () => {
     expect((await readHex(`${PREFIX}${REQUEST}\n${PREFIX}00`)).join('')).toBe(`${REQUEST}00`)
   })
+})
+
+it('calls hex a guess if it is also the base64 of zeros', async () => {
+  expect((await read('AAAAAAAA')).map(({ isTextGuessed }) => isTextGuessed)).toEqual([true])
+})
+
+it('is not sure that zeros below a request are its response', async () => {
+  const sureOf = async (body: string): Promise<boolean[]> =>
+    (await read(`${REQUEST}\n\n${body}`)).map(({ sure }) => sure)
+  expect(await sureOf('00 00 00 00 00 00 00')).toEqual([true, false])
+  expect(await sureOf('00 00 00 00 00 1b 00')).toEqual([true, true])
+})
+
+it('reads a value on its own line below whole frames', async () => {
+  const value = '000000002aa4101668656c6c6f20776f726c64'
+  expect(await readHex(`${REQUEST}\n${RESPONSE}\n${value}\n`)).toEqual([REQUEST, RESPONSE, value])
 })
 
 it('gives a value no side for the word "response" in the line above', async () => {

@@ -46,7 +46,9 @@ export function asResponseTo(
       : isStated || own.score > 0)
   if (!isLikely) return undefined
   const others = isStated ? [] : alone.candidates.filter((other) => !sameSpec(other.spec, spec))
-  return { spec, sure: startsWithId || isSoundBody || isStated, candidates: [own, ...others] }
+  // Many bodies are all zeros, and so is padding. Zeros do not show the correlation id 0 either.
+  const isShown = (startsWithId || isSoundBody) && bytes.some((byte) => byte !== 0)
+  return { spec, sure: isShown || isStated, candidates: [own, ...others] }
 }
 
 /** Whether a rival is too weak to rule out the response: it has the same API, or it may fit by chance. */

@@ -46,7 +46,7 @@ const FORMS_WITH_COMMENTS: readonly InputForm[] = [
 
 export function readBytes(pasted: SourceText, options: ByteOptions): Parsed {
   const found = readAfter(FIRST_STEPS, pasted, (source) => parseAmongSentences(source, options))
-  return isInputProblem(found) ? found : withGuesses(found)
+  return isInputProblem(found) ? found : withGuesses(pasted, found)
 }
 
 /** Where the number of a sentence was read or was in the way, the text is read again with words in place of its numbers. */
@@ -149,11 +149,26 @@ const UNDELIMITED_FORMS: readonly InputForm[] = [
   'decimal-list',
 ]
 
+/** The digits of an int64, with their spaces. */
+const MAX_FIELD_LENGTH = 24
+
+/** Whether the only comment is behind a short line above or below longer rows. That can repeat a field to explain it. */
+function hasExplainedField(source: SourceText, { form, skipped, chunks }: ParsedInput): boolean {
+  const [comment, ...others] = skipped.filter(({ why }) => why === 'comment')
+  if (form !== 'hex' || !comment || others.length > 0 || !chunks[0]) return false
+  const { start, end } = extentOf(chunks[0])
+  const [first, last, line] = [source.lineAt(start), source.lineAt(end), source.lineAt(comment.start)]
+  if (first === last || (line !== first && line !== last)) return false
+  const field = source.text.slice(source.lineStart(line), comment.start).trim()
+  const neighbour = source.line(line === first ? line + 1 : line - 1).trim()
+  return field.length <= MAX_FIELD_LENGTH && neighbour.length > MAX_FIELD_LENGTH
+}
+
 /** Marks the chunks that were picked out of other words without proof. The readers mark those that they joined. */
-function withGuesses(input: ParsedInput): ParsedInput {
+function withGuesses(source: SourceText, input: ParsedInput): ParsedInput {
   const { form, skipped, chunks } = input
   const isPicked = UNDELIMITED_FORMS.includes(form) && skipped.some(({ why }) => why === 'prose' || why === 'code')
-  if (!isPicked) return input
+  if (!isPicked && !hasExplainedField(source, input)) return input
   return {
     ...input,
     chunks: chunks.map((chunk) => (chunk.connection || isProven(chunk.bytes) ? chunk : { ...chunk, isGuess: true })),

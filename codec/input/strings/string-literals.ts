@@ -1,12 +1,13 @@
 /** Reads bytes written as strings with escapes, with the quotes of any language or without quotes. */
 import { hexDecode } from '../../bytes/hex.ts'
-import type { InputForm, InputProblem, InputSkip, SkipReason } from '../model/parsed-input.ts'
+import type { InputChunk, InputForm, InputProblem, InputSkip, SkipReason } from '../model/parsed-input.ts'
 import { chunkOf, guessFields, joinLiterals, type Literal, splitWhere } from '../proof/join-literals.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../model/form-reader.ts'
 import { isWordPart, type SourceText } from '../model/source-text.ts'
-import { PROOF, proofOf } from '../proof/proof.ts'
+import { isProven, PROOF, proofOf } from '../proof/proof.ts'
 import { repeatsCorrelationId } from '../proof/whole-frames.ts'
 import { type EscapeMode, isEscapedBytes, REPLACEMENT_IN_TEXT } from './escapes.ts'
+import { matchAt } from './literal.ts'
 import { type QuotedExtent, quotedExtent, readInner } from './read-quoted.ts'
 
 /** An escape that gives a byte by its number, not text. */
@@ -53,8 +54,26 @@ export const readStringLiterals: FormReader = (source, forced) => {
     literals.filter(({ sink }) => sink.length > 0),
     guessFields(text),
   )
+  const chunks = groups.map((group): InputChunk => {
+    const chunk = chunkOf(group)
+    const isGuess = group.literals.some((one) => mayBeStatements(text, one)) && !isProven(chunk.bytes)
+    return isGuess ? { ...chunk, isGuess } : chunk
+  })
   const used = groups.flatMap((group) => group.literals.flatMap(({ chain }) => chain))
-  return { form, chunks: groups.map((group) => chunkOf(group)), skipped: skipCodeAround(source, used) }
+  return { form, chunks, skipped: skipCodeAround(source, used) }
+}
+
+const EXPRESSION_END = /\s*[);,]/y
+
+/** Whether only line breaks join the strings, and one at either end has no escape. That can be a statement of its own. */
+function mayBeStatements(text: string, { chain }: StringChain): boolean {
+  const [first, last] = [chain[0]!, chain.at(-1)!]
+  if (first === last || matchAt(EXPRESSION_END, text, last.end)) return false
+  const isPlainText = ({ innerStart, innerEnd }: QuotedLiteral): boolean =>
+    !text.slice(innerStart, innerEnd).includes('\\')
+  const startsLine = ({ start }: QuotedLiteral, i: number): boolean =>
+    /^[ \t\r]*\n\s*$/.test(text.slice(chain[i]!.end, start))
+  return (isPlainText(first) || isPlainText(last)) && chain.slice(1).every(startsLine)
 }
 
 /** Strings that are concatenated. */
