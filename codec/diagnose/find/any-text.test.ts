@@ -31,10 +31,6 @@ const isNearlyAllOneList = (text: string): boolean => (/\[.*?\]/.exec(text)?.[0]
 /** A known gap: directly below bytes, a line that begins with a number or is one word is taken for their next row. */
 const mayContinueBytes = ([line]: readonly string[]): boolean => line !== undefined && /^\d|^\S+$/.test(line)
 
-/** A known gap: below a consumer's command, a dump of few rows is taken for as many values as its last line counts. */
-const isCountedAsValues = (wrapper: string, dump: string): boolean =>
-  wrapper === 'a stopped consumer' && dump.split('\n').length === 2
-
 const DATE = fc
   .constantFrom('-', '/', '.')
   .chain((mark) => join(mark, digits(2000, 2030), digits(1, 12, 2), digits(1, 28, 2)))
@@ -150,7 +146,7 @@ it(
       async ({ kind, bytes: encoded }, form, wrapper, above, below) => {
         const bytes = await encoded
         const written = FORMS[form]!(bytes).trimEnd()
-        fc.pre(!mayContinueBytes(below) && !isCountedAsValues(wrapper, written))
+        fc.pre(!mayContinueBytes(below))
         const text = around(above, wrap(wrapper, written), below)
         const found = (await framesIn(text)).map(({ bytes, spec }) => [hexEncode(bytes), spec.side ?? spec.format])
         expect(found, text).toEqual([[hexEncode(bytes), kind]])

@@ -114,6 +114,20 @@ it('reads a value on its own line below whole frames', async () => {
   expect(await readHex(`${REQUEST}\n${RESPONSE}\n${value}\n`)).toEqual([REQUEST, RESPONSE, value])
 })
 
+describe('the trailer of the console consumer', () => {
+  const trailer = (count: number): string => `\nProcessed a total of ${count} messages\n`
+
+  it.each([REQUEST, RESPONSE])('makes no records of as many rows of a dump: %s', async (hex) => {
+    const dump = WRITERS.xxd!(hexDecode(hex)!).trimEnd()
+    expect(await readHex(dump + trailer(dump.split('\n').length))).toEqual([hex])
+  })
+
+  it('keeps values that begin with a padded number', async () => {
+    const values = ['0000 12 apples', '0001 13 pears']
+    expect(await readHex(values.join('\n') + trailer(2))).toEqual(values.map((one) => Buffer.from(one).toString('hex')))
+  })
+})
+
 it('gives a value no side for the word "response" in the line above', async () => {
   const text = [
     `send ${REQUEST}`,

@@ -2,7 +2,9 @@
  * Finds the records in the output of kafka-console-consumer: labels such as `Offset:4`, then headers, key and value, each if its
  * `print.` property is set. Nothing is quoted, so without labels only the look of the lines shows that they are records.
  */
-import { CLAIMED } from '../model/claims.ts'
+import { hasDumpShape } from '../dumps/dump-shape.ts'
+import { readHexDump } from '../dumps/hex-dump.ts'
+import { CLAIMED, extentOf, overlap } from '../model/claims.ts'
 import { LOGGED_PROBLEM } from '../prose/no-bytes.ts'
 import { type SourceText, trimEnd } from '../model/source-text.ts'
 import { parsePrefixTime } from '../unwrap/known-prefixes.ts'
@@ -134,7 +136,8 @@ function findText(source: SourceText, isForced: boolean): ConsoleRecord[] {
   const records = isKeyed
     ? readRecords(source, keyed, true)
     : readUnkeyed(source, isForced ? lines : keepOutput(source, lines))
-  if (isForced || records.length === total) return records
+  if (isForced) return records
+  if (records.length === total) return areDumpRows(source, records) ? [] : records
   const isKeyAndJson = (record: ConsoleRecord): boolean =>
     record.fields.length > 1 &&
     /^(?:\{\s*"[^]*\}|null)(?:\t\d+)?$/.test(text.slice(record.fields[1]!.start, record.end))
@@ -143,6 +146,19 @@ function findText(source: SourceText, isForced: boolean): ConsoleRecord[] {
     records.some((record) => lastField(text, record) !== 'null')
   if (isKeyed && isFromConsumer(source)) return records
   return isJson && !records.some((record) => isLogLine(source, record)) ? records : []
+}
+
+/** The first row of a dump: the address 0, and some bytes. */
+const DUMP_START = /\s*(?:0x)?0{4,}:?\s+(?:[\da-f]{2} ?){4}/iy
+
+/** Whether the consumer's output was piped into a dump that happens to have as many rows as there were records. */
+function areDumpRows(source: SourceText, records: readonly ConsoleRecord[]): boolean {
+  if (!records[0] || !matchAt(DUMP_START, source.text, records[0].start)) return false
+  const dump = readHexDump(source)
+  const chunk = dump && 'chunks' in dump ? dump.chunks[0] : undefined
+  if (!chunk || chunk.holes.length > 0) return false
+  const extent = extentOf(chunk)
+  return hasDumpShape(source, extent) && records.every((record) => overlap(record, extent))
 }
 
 /** A line number or a time, as `cat -n` and the exports of log services put before a tab. */
