@@ -18,13 +18,14 @@ it.each(['java', 'kafka-python-2', 'kafka-python-3'].flatMap((name) => [1, 3].ma
   'the log of %s has the frames of %i equal runs',
   async (name, count) => {
     const wire = await read(load(`${name}.wire.jsonl`).repeat(count))
-    const logged = await read(load(`${name}.log`).repeat(count))
+    // A log is ordered by its times, so each run gets a day of its own.
+    const runs = Array.from({ length: count }, (_, i) => load(`${name}.log`).replaceAll('2027-01-04', `2027-02-1${i}`))
+    const logged = await read(runs.join(''))
     const nameOf = ({ spec, correlationId }: (typeof wire)[number]) => [spec.side, spec.apiKey, correlationId].join()
     expect(wire).toHaveLength(2 * count)
-    // Equal runs have equal times, by which a log is ordered.
-    expect(logged.map(nameOf).sort()).toEqual(wire.map(nameOf).sort())
-    const sent = wire.map(({ bytes }) => hexEncode(bytes))
-    for (const { bytes, holes } of logged) if (holes.length === 0) expect(sent).toContain(hexEncode(bytes))
+    expect(logged.map(nameOf)).toEqual(wire.map(nameOf))
+    for (const [i, { bytes, holes }] of logged.entries())
+      if (holes.length === 0) expect(hexEncode(bytes)).toBe(hexEncode(wire[i]!.bytes))
   },
 )
 
