@@ -156,6 +156,13 @@ it(
   },
 )
 
+it('counts no sentence below the trailer as a value, although the lines above the command could be joined', async () => {
+  const frame = '0000001b001200030000000000046161612d0005612d2d6106312e342e3000'
+  const above = ['No response for member 00000000-0000-1000-8000-000100000000', '2000.01.01 I get no response']
+  const text = around(above, wrap('a stopped consumer', frame.match(/../g)!.join(':')), ['I get no response at all'])
+  expect((await framesIn(text)).map(({ bytes }) => hexEncode(bytes))).toEqual([frame])
+})
+
 const escaped = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) =>
     byte >= 0x20 && byte < 0x7f && byte !== 0x5c

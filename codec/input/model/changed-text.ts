@@ -124,9 +124,10 @@ function positionsIn(source: SourceText, changed: SourceText, { original }: Chan
 /** What is known of all layers of wrapping. An inner layer's time comes first, because it is the program's own. */
 function wrappingOf({ wrapping: outer }: SourceText, { wrapping: inner, original }: ChangedText): Wrapping | undefined {
   if (!outer) return inner
-  if (!inner) return { ...outer, originAt: (at) => outer.originAt(original(at)) }
+  const moved = { ...outer, isOutputAt: (at: number) => outer.isOutputAt(original(at)) }
+  if (!inner) return { ...moved, originAt: (at) => outer.originAt(original(at)) }
   return {
-    ...(inner.terminalLines.length > 0 ? inner : outer),
+    ...(inner.terminalLines.length > 0 ? inner : moved),
     originAt(at) {
       const [own, around] = [inner.originAt(at), outer.originAt(original(at))]
       return { stamp: `${own.stamp} ${around.stamp}`, container: around.container + own.container }

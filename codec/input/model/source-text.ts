@@ -80,8 +80,8 @@ function endOfLine(text: string, from: number): number {
 export interface Wrapping {
   /** The commands above the output and the trailers below it, such as `Processed a total of 3 messages`. */
   readonly terminalLines: readonly string[]
-  /** The numbers of the first and last line of a program's output: from its command or fence to its trailer. */
-  readonly outputLines: readonly [first: number, last: number]
+  /** Whether an offset is in a program's output: between its command or fence and its trailer. */
+  readonly isOutputAt: (offset: number) => boolean
   readonly originAt: (offset: number) => LineOrigin
 }
 

@@ -174,9 +174,8 @@ function isLogLine({ text, wrapping }: SourceText, { start, end }: ConsoleRecord
 }
 
 /** Sentences above the command and below the trailer are no values. The trailer is on standard error, so it can also come first. */
-function keepOutput({ wrapping }: SourceText, lines: readonly number[]): readonly number[] {
-  const [first, last] = wrapping?.outputLines ?? [0, Infinity]
-  const output = lines.filter((line) => line >= first && line <= last)
+function keepOutput(source: SourceText, lines: readonly number[]): readonly number[] {
+  const output = lines.filter((line) => source.wrapping?.isOutputAt(source.lineStart(line)) ?? true)
   return output.length > 0 ? output : lines
 }
 

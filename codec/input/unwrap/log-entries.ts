@@ -64,7 +64,7 @@ export function withoutEntries({ text }: SourceText, starts: readonly number[]):
     return originOf(text, start <= at && at <= end ? fields : [])
   }
   const removed = changes.filter(({ why }) => why !== undefined)
-  return { ...changed, removed, wrapping: { terminalLines: [], outputLines: [0, Infinity], originAt } }
+  return { ...changed, removed, wrapping: { terminalLines: [], isOutputAt: () => true, originAt } }
 }
 
 const textOf = (text: string, { kind, start, end, isBroken }: Literal): string =>

@@ -155,11 +155,16 @@ function withoutLineWrapping(source: SourceText, areValues: boolean): ChangedTex
     const { start = lineStart, container } = byStartOfLine.get(lineStart) ?? {}
     return { stamp: text.slice(lineStart, start), container: container === undefined ? '' : nameContainer(container) }
   }
-  const wrapping = { terminalLines, outputLines: findOutputLines(source, lines), originAt }
+  const [first, last] = findOutputLines(source, lines)
+  const isOutputAt = (offset: number): boolean => {
+    const line = source.lineAt(changed.original(offset))
+    return line >= first && line <= last
+  }
+  const wrapping = { terminalLines, isOutputAt, originAt }
   return { ...changed, wrapping, removed: changes.filter(({ why }) => why !== undefined) }
 }
 
-function findOutputLines(source: SourceText, lines: readonly Line[]): Wrapping['outputLines'] {
+function findOutputLines(source: SourceText, lines: readonly Line[]): [first: number, last: number] {
   const trailers = lines.filter(({ boundary }) => boundary === 'end')
   const [firstEnd = 0, lastEnd = source.text.length] = [trailers[0]?.lineStart, trailers.at(-1)?.lineStart]
   const start = lines.findLast(({ boundary, lineStart }) => boundary === 'start' && lineStart < firstEnd)
