@@ -1,6 +1,7 @@
 /** Adds several elements to a list: a number of new ones or of copies, or those of a JSON array. */
 import { useEffect, useRef, useState, type KeyboardEvent, type SubmitEvent } from 'react'
 import { formatNumber, rowToKafkaJson, visibleJson } from '../../../codec/index.ts'
+import { withFieldNames } from '../../text/row-labels.ts'
 import { isArray } from './compact-rules.ts'
 import { severalOf } from './growth.ts'
 import type { FlatTree } from './flat-tree.ts'
@@ -35,14 +36,15 @@ export function SeveralForm({ flat, entry }: SeveralFormProps) {
   const [isTouched, setTouched] = useState(false)
   const onKeyDown = useFormKeys(isTouched, close)
   const add = (what: number | string): void => {
-    commands
-      .addSeveral(entry, what)
-      .then(close, (error: unknown) => setMessage(error instanceof Error ? error.message : String(error)))
+    commands.addSeveral(entry, what).then(close, (error: unknown) => {
+      setMessage(withFieldNames(error instanceof Error ? error.message : String(error), flat.layoutOf(entry)))
+    })
   }
+  const hasJson = json.trim() !== ''
   const submit = (event: SubmitEvent | KeyboardEvent): void => {
     event.preventDefault()
     const number = Number(count)
-    if (json.trim() !== '') add(json)
+    if (hasJson) add(json)
     else if (Number.isInteger(number) && number > 0 && number <= MAX_COUNT) add(number)
     else setMessage(`a number from 1 to ${formatNumber(MAX_COUNT)} is needed`)
   }
@@ -71,8 +73,8 @@ export function SeveralForm({ flat, entry }: SeveralFormProps) {
           className="editor-input"
           size={6}
           inputMode="numeric"
+          disabled={hasJson}
           value={count}
-          disabled={json.trim() !== ''}
           onChange={(event) => setCount(event.target.value)}
         />
       </label>
