@@ -76,4 +76,9 @@ test('in Fields, the count of a nullable array has the switch, and Delete makes 
   await waitFor(() => expect(textOf(count())).toContain('ff ff ff ff'))
   await user.click(within(count()).getByRole('button', { name: 'array' }))
   await waitFor(() => expect(textOf(count())).toContain('00 00 00 00'))
+  // The keys stay with the field, and Enter on null makes it empty.
+  await user.keyboard('{Delete}')
+  await waitFor(() => expect(textOf(count())).toContain('ff ff ff ff'))
+  await user.keyboard('{Enter}')
+  await waitFor(() => expect(textOf(count())).toContain('00 00 00 00'))
 })

@@ -137,6 +137,9 @@ export class FieldCommands implements EditorHost {
     const cell = this.#cellAt(position)
     const value = this.#isEditable(cell) ? cell.layout.value(cell.row) : undefined
     if (typeof value === 'boolean') return bufferKeys(this.set(cell.path, !value))
+    // As in the tree, a null array first becomes empty.
+    const array = this.#state.isReadOnly ? -1 : nullableArrayOf(cell.layout, cell.row)
+    if (array >= 0 && cell.layout.value(array) === null) return this.setNull(cell.layout, array, false)
     this.activate(cell)
     if (value === null && cell.kind === 'null') bufferKeys(edits.setNull(this, cell, false))
   }

@@ -348,7 +348,10 @@ function BracketNames({
 function ArrayNullSwitch({ cell: { layout, row, path }, commands }: Omit<DecompressionProps, 'onOpen'>) {
   const array = nullableArrayOf(layout, row)
   if (array < 0) return null
-  const onChange = (isNull: boolean): void => commands.setNull(layout, array, isNull)
+  const onChange = (isNull: boolean): void => {
+    commands.setNull(layout, array, isNull)
+    commands.focus()
+  }
   const isNull = layout.value(array) === null
   return <NullSwitch path={path} label={layout.name(array)} isNull={isNull} word="array" onChange={onChange} />
 }
