@@ -107,7 +107,8 @@ export const statesDoubt = (text: string): boolean => Object.values(DOUBTS).some
 function adviseOnCause(code: ExplanationCode, context: SentenceContext): Advice {
   const advice = toAdvice(SENTENCES[code](context))
   const places = countPlaces(code, context.facts)
-  const repeats = places > 1 ? ` This mistake occurs in ${formatCount(places, 'place')}.` : ''
+  const repeats =
+    places > 1 ? ` This mistake occurs in ${formatCount(places, 'place')}, and each must be corrected.` : ''
   return { ...advice, text: advice.text + repeats + describeNeighbours(context.facts) }
 }
 
