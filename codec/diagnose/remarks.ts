@@ -1,5 +1,7 @@
 /** Remarks on bytes that decode cleanly: allowed, but not always expected. */
 import { ERROR } from '../catalog/api-keys.ts'
+import { getApi } from '../catalog/apis.ts'
+import { headerVersionOf } from '../frame/header.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Severity } from '../layout/problem.ts'
 import type { Remark, RemarkCode } from './diagnosis.ts'
@@ -31,6 +33,8 @@ export function remarksOn(layout: Layout, expectedId?: number, checksValues = tr
     row < MAX_ROWS || layout.end(row) - layout.start(row) >= LARGE_ROW_BYTES ? row + 1 : layout.subtreeEnd(row)
   const id = expectedId === undefined ? -1 : layout.row('header.correlationId')
   if (id >= 0 && layout.value(id) !== expectedId) add('correlation-id', 'warning', id, expectedId)
+  const dueHeader = findDueHeaderVersion(layout)
+  if (dueHeader !== undefined) add('header-version', 'warning', Math.max(0, layout.row('header')), dueHeader)
   for (let row = 0; row < layout.rowCount; row = after(row)) {
     const { secret, isUnvetted, name, role, words, region } = layout.shape(row)
     // These are masked as a precaution, and are no password in clear text.
@@ -61,6 +65,15 @@ export function remarksOn(layout: Layout, expectedId?: number, checksValues = tr
   }
   const ofRecords = checksValues && decodesCleanly(layout) ? remarkOnRecords(layout) : []
   return [...found.values(), ...ofRecords].sort(byOffset)
+}
+
+/** The header version that the API and version call for, if another was chosen. That of a newer version is not known. */
+function findDueHeaderVersion({ subject }: Layout): number | undefined {
+  const { side, apiKey, version, readAs, headerVersion, hasHeader } = subject
+  const api = hasHeader === true && readAs === undefined && apiKey !== undefined ? getApi(apiKey) : undefined
+  if (!api || side === undefined || version === undefined || headerVersion === undefined) return undefined
+  const due = headerVersionOf(api, side, version)
+  return due === headerVersion ? undefined : due
 }
 
 /** A null or empty string or byte array has only its length. */

@@ -75,6 +75,7 @@ const REMARK_TITLES: Partial<Record<Remark['code'], string>> = {
   secret: 'A secret is sent in clear text.',
   'correlation-id': 'The correlation id does not match.',
   'size-missing': 'The size is missing.',
+  'header-version': 'The header has the wrong version.',
   'null-records': 'The records are null.',
   refused: 'The broker refused this version.',
   'refused-as-asked': 'The refusal has the wrong version.',

@@ -11,6 +11,8 @@ const SENTENCES: Record<RemarkCode, string> = {
   'correlation-id': 'a response must repeat the correlation id of its request',
   'size-missing':
     'the size prefix is missing, so the other side would read the first 4 bytes as the size. Prefix the frame with its length as an int32',
+  'header-version':
+    'this is not the header version that the API and its version call for, so the other side would misread the frame',
   'null-records':
     'the records are null. The schema allows that, but librdkafka rejects it as MessageSetSize -1. Send an empty record set (length 0) instead',
   refused:
