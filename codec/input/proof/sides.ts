@@ -2,7 +2,7 @@
 import { int32At } from '../../bytes/numbers.ts'
 import type { InputDirection } from '../model/parsed-input.ts'
 import { decodesAsRequest, MIN_FRAME_BYTES } from './proof.ts'
-import { areFrames, hasRequestHeader } from './whole-frames.ts'
+import { areFrames, hasRequestHeader, repeatsCorrelationId } from './whole-frames.ts'
 
 const MAX_WORDS_LENGTH = 300
 /** A response that is said not to exist is not the one that follows. */
@@ -21,7 +21,22 @@ export function directionFromText(words: string): InputDirection | undefined {
 export function directionOf(bytes: Uint8Array, words: string): InputDirection | undefined {
   const named = directionFromText(words)
   if (named === undefined) return undefined
-  return (named === 'server' ? isRequest(bytes) : isResponse(bytes)) ? undefined : named
+  const isContradicted = (named === 'server' ? isRequest(bytes) : isResponse(bytes)) || hasBothSides(bytes)
+  return isContradicted ? undefined : named
+}
+
+const MAX_COMPARED_FRAMES = 16
+
+/** Whether the bytes are whole frames, of which one answers another. A word above them cannot be about all. */
+function hasBothSides(bytes: Uint8Array): boolean {
+  if (!areFrames(bytes)) return false
+  const frames: Uint8Array[] = []
+  for (let at = 0; at < bytes.length && frames.length < MAX_COMPARED_FRAMES; at += frames.at(-1)!.length)
+    frames.push(bytes.subarray(at, at + 4 + int32At(bytes, at)))
+  const isSoundRequest = (frame: Uint8Array): boolean => decodesAsRequest(frame, 'size+header+body')
+  const answers = (request: Uint8Array, frame: Uint8Array): boolean =>
+    repeatsCorrelationId(request, frame) && isSoundRequest(request) && !isSoundRequest(frame)
+  return frames.some((frame, i) => frames.slice(0, i).some((request) => answers(request, frame)))
 }
 
 /** Produce has the key 0, which is also how a response with a small correlation id begins. So its header proves little. */
