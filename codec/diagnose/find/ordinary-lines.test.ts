@@ -147,3 +147,48 @@ it.each([
   const found = await read(`Partition:0\tOffset:5\tk1\thello\nPartition:0\tOffset:6\tk2\t${value}\n`)
   expect(found.map(({ printed }) => printed!.record.note)).toEqual([undefined, note])
 })
+
+describe.each(['hex', 'hex with spaces', 'Python bytes', 'base64'])('beside frames in %s', (form) => {
+  // This response begins like a Produce request.
+  const PAIR = ['0000000f0012000000000001000568656c6c6f', '0000001600000001000000000002000000000009001200000003']
+  const write = (count: number): string[] =>
+    Array.from({ length: count }, () => PAIR.map((hex) => WRITERS[form]!(hexDecode(hex)!))).flat()
+
+  it.each([1, 3, 500])('a line that names one side turns no frame of %i exchanges', async (count) => {
+    const lines = write(count)
+    for (const line of ['INFO request done', 'INFO response cache is warm'])
+      for (const at of [0, 1, 2]) {
+        const found = await read(lines.toSpliced(at, 0, line).join('\n'))
+        expect(found.map(({ spec }) => spec.side)).toEqual(lines.map((_, i) => (i % 2 === 0 ? 'request' : 'response')))
+      }
+  })
+
+  it.each([0, 1, 3, 500])('a session token is no record in %i exchanges', async (count) => {
+    for (const secret of ['user alice has the word swordfish', '{"user":"alice","word":"swordfish"}'])
+      for (const encoding of ['base64', 'hex'] as const) {
+        const line = `${PREFIX}login ok, session token ${Buffer.from(secret).toString(encoding)}`
+        for (const tokens of [[line], [line, line]])
+          expect(await readHex([`${PREFIX}started`, ...write(count), ...tokens].join('\n'))).toEqual(
+            Array.from({ length: count }, () => PAIR).flat(),
+          )
+      }
+  })
+})
+
+it.each(['\0alice\0swordfish', 'n,,n=alice,r=fyko+d2lbbFgONRv9qkxdawL'])(
+  'still reads the SASL token %j',
+  async (sent) => {
+    const token = Buffer.from(sent)
+    expect(await readHex(`${PREFIX}sent token ${token.toString('base64')}`)).toEqual([token.toString('hex')])
+  },
+)
+
+it('reads a session token if base64 is chosen', async () => {
+  const token = Buffer.from('user alice has the word swordfish')
+  const { frames } = await findFrames(`app: started\napp: session token ${token.toString('base64')}`, {
+    form: 'base64',
+  })
+  const found: string[] = []
+  for await (const { bytes } of frames) found.push(hexEncode(bytes))
+  expect(found).toEqual([token.toString('hex')])
+})

@@ -101,7 +101,7 @@ const readHex: FormReader = (source, forced) => {
 
 const readBase64Anywhere: FormReader = (source, forced) => {
   const whole = readBase64(source, forced)
-  return whole && 'problem' in whole ? (readJoinedBase64(source) ?? readBase64InText(source) ?? whole) : whole
+  return whole && 'problem' in whole ? (readJoinedBase64(source) ?? readBase64InText(source, forced) ?? whole) : whole
 }
 
 const readDump: FormReader = (source, forced) => {

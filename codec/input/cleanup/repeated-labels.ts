@@ -3,7 +3,7 @@
  * tool's output they may be a key. For the readers of bytes they are a label, which is kept once, above the rows.
  */
 import { applyTextChanges, type ChangedText, type TextChange } from '../model/changed-text.ts'
-import { isLabelledAsId } from '../proof/not-bytes.ts'
+import { isLabelledAsId, isLabelledAsToken } from '../proof/not-bytes.ts'
 import type { SourceText } from '../model/source-text.ts'
 
 const NUMBER = '(?:0x)?[\\da-fA-F]{2,}:?'
@@ -58,10 +58,12 @@ function rowAt(source: SourceText, line: number): Row | undefined {
   LABEL.lastIndex = start
   const [label, cells, word] = LABEL.exec(source.text) ?? []
   if (label === undefined || !/[g-z]{2}/i.test(label) || TOUCHING_NUMBER.test(label)) return undefined
-  if (word !== undefined && isLabelledAsId(source.text, start + label.length)) return undefined
+  const labelEnd = start + label.length
+  const isIdOrToken = (): boolean => isLabelledAsId(source.text, labelEnd) || isLabelledAsToken(source.text, labelEnd)
+  if (word !== undefined && isIdOrToken()) return undefined
   return {
     start,
-    labelEnd: start + label.length,
+    labelEnd,
     shape: shapeOf(label),
     width: word?.length,
     hasCells: cells !== undefined,

@@ -5,7 +5,7 @@ import type { InputChunk, InputForm } from '../model/parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, type ReaderResult, type Reading, Skips } from '../model/form-reader.ts'
 import { hexValue, isDecimal, isSpace, skipSpace, type SourceText, trimEnd } from '../model/source-text.ts'
 import { HEX_FRAME, isProven } from '../proof/proof.ts'
-import { isLabelledAsBytes, isLabelledAsId } from '../proof/not-bytes.ts'
+import { isAccessToken, isLabelledAsBytes, isLabelledAsId } from '../proof/not-bytes.ts'
 import { areFrames } from '../proof/whole-frames.ts'
 import { base64Value, decodeBase64 } from '../model/base64-decoder.ts'
 import { findTypoInBase64 } from './typos.ts'
@@ -90,7 +90,7 @@ export const readBrokenBase64: FormReader = (source) => {
 }
 
 /** Reads base64 that is surrounded by other text. */
-export const readBase64InText: FormReader = (source) => readWords(source, false)
+export const readBase64InText: FormReader = (source, forced) => readWords(source, false, forced !== undefined)
 
 /** Reads the only long word that can begin with a zero byte, even if it looks like a name. For a text that states the number of bytes. */
 export const readOnlyWord: FormReader = (source) => {
@@ -98,7 +98,7 @@ export const readOnlyWord: FormReader = (source) => {
   return found && !('problem' in found) && found.chunks.length === 1 ? found : undefined
 }
 
-function readWords(source: SourceText, names: boolean): ReaderResult {
+function readWords(source: SourceText, names: boolean, isForced = false): ReaderResult {
   const { text } = source
   const skips = new Skips(source)
   const chunks: InputChunk[] = []
@@ -121,6 +121,7 @@ function readWords(source: SourceText, names: boolean): ReaderResult {
     const outcome = decodeBase64(text, start, at, new ByteSink(source))
     if ('problem' in outcome) continue
     if (!names && isId(text, start, at) && !isProven(outcome.sink.view())) continue
+    if (!names && !isForced && isAccessToken(source, start, outcome.sink.view())) continue
     if (
       !isNamed &&
       text[at - 1] !== '=' &&

@@ -2,6 +2,7 @@
  * Tells ids and counted things from bytes, by the word before them and by their values. Proof overrules all of this.
  * The readers do not take dates, times, ports or secrets for bytes either.
  */
+import { skipSpace, type SourceText, trimEnd } from '../model/source-text.ts'
 
 const LABEL_LENGTH = 40
 const labelAt = (text: string, at: number): string => text.slice(Math.max(0, at - LABEL_LENGTH), at)
@@ -39,6 +40,20 @@ export const isLabelledAsId = (text: string, at: number): boolean => ID_LABEL.te
 
 /** The same for something that grants access. */
 export const isLabelledAsToken = (text: string, at: number): boolean => TOKEN_LABEL.test(labelAt(text, at))
+
+/**
+ * Whether the bytes at an offset of a short log are such a token, as text. SASL's tokens are not, and a line that was
+ * pasted alone is meant to be read. A long log counts them among its strays.
+ */
+export function isAccessToken(source: SourceText, at: number, bytes: Uint8Array): boolean {
+  const { text, log } = source
+  if (log || !isLabelledAsToken(text, at) || bytes.includes(0) || !isReadable(bytes) || isScram(bytes)) return false
+  const [first, last] = [skipSpace(text, 0, text.length), trimEnd(text, 0, text.length)]
+  return source.lineAt(first) < source.lineAt(last)
+}
+
+/** Each message of SCRAM begins with one letter and a comma or an equals sign (RFC 5802). */
+const isScram = ([first, second]: Uint8Array): boolean => first! >= 0x61 && (second === 0x2c || second === 0x3d)
 
 /** Whether one of the last words before an offset says that bytes follow. */
 export const isLabelledAsBytes = (text: string, at: number): boolean => BYTES_LABEL.test(labelAt(text, at))
