@@ -6,6 +6,9 @@ import { createMemoryStorage } from '../testing/memory-storage.ts'
 import { createAutosave, type DocumentSnapshot, type SaveResult } from './autosave.ts'
 import { createStoredDocuments, type DocumentStorage, type StoredInfo } from './stored-documents.ts'
 
+// A run ends with requests unanswered, for which each later `flushWrites` of the process would wait.
+vi.mock('../ui/flush-writes.ts', () => ({ onFlushWrites: () => () => undefined }))
+
 const DAY_MS = 24 * 60 * 60 * 1000
 const MB = 1_000_000
 
