@@ -122,13 +122,16 @@ function leadsElsewhere(layout: Layout, row: number, leads: bigint | undefined):
   return meaning?.includes(new Date(Number(leads)).toISOString()) === true ? undefined : at
 }
 
-/** For a group: its parts, which cover all its bytes. */
+/** For a group: its parts, or a batch's shares, which cover all its bytes. */
 function partsElsewhere(layout: Layout, row: number, summary: string): string | undefined {
   if (layout.shape(row).code !== 'none' || layout.isLeaf(row)) return undefined
   const parts = layout.children(row)
   const sum = parts.reduce((size, part) => size + layout.end(part) - layout.start(part), 0)
-  const right = summary.startsWith(`in ${String(parts.length)} part`) && sum === layout.end(row) - layout.start(row)
-  return right ? undefined : `${layout.path(row)}: ${summary}`
+  const isSummed = ['batch', 'message'].includes(layout.shape(row).role) && summary.startsWith('in all: ')
+  const isTold = isSummed
+    ? summary.match(/\d+/g)!.reduce((size, share) => size + Number(share), 0) === sum
+    : summary.startsWith(`in ${String(parts.length)} part`)
+  return isTold && sum === layout.end(row) - layout.start(row) ? undefined : `${layout.path(row)}: ${summary}`
 }
 
 async function faults(layouts: readonly Layout[]): Promise<string[]> {
