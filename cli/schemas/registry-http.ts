@@ -4,22 +4,12 @@ import { MAX_SCHEMA_BYTES, MAX_SCHEMA_FILES } from '../../codec/index.ts'
 import { toInteger } from '../process/arguments.ts'
 import type { Io } from '../process/io.ts'
 import { UsageError } from '../process/command.ts'
+import { RegistryError } from './registry-error.ts'
 
 const DEFAULT_TIMEOUT_MS = 5000
 /** Confluent's client also retries three times. */
 const RETRY_DELAYS_MS = [100, 200, 400]
 const MAX_RETRY_AFTER_MS = 2000
-
-export class RegistryError extends Error {
-  constructor(
-    reason: string,
-    /** What fails: one schema for good, one schema for now, or every request. */
-    readonly scope: 'schema' | 'temporary' | 'registry',
-    readonly status?: number,
-  ) {
-    super(reason)
-  }
-}
 
 const isRetriable = (status: number): boolean => status === 408 || status === 429 || status >= 500
 

@@ -1,7 +1,8 @@
 /** Fetches schemas and their references as Confluent's and Apicurio's deserializers do. */
 import { type Framing, type SchemaFile, toRegistryTarget } from '../../codec/index.ts'
 import type { Io } from '../process/io.ts'
-import { RegistryError, RegistryHttp } from './registry-http.ts'
+import { RegistryError } from './registry-error.ts'
+import { RegistryHttp } from './registry-http.ts'
 
 const MAX_REFERENCES = 500
 

@@ -14,7 +14,6 @@ import {
 import { textOption } from '../process/arguments.ts'
 import type { Arguments } from '../process/command.ts'
 import type { Io } from '../process/io.ts'
-import { Registry } from './registry.ts'
 import { readSchemaFiles } from './schema-files.ts'
 import { SchemaSupply } from './schema-supply.ts'
 
@@ -64,7 +63,7 @@ async function isSchemaFile(name: string, expectsSchemas: boolean, io: Io): Prom
  */
 export async function openSchemas(args: Arguments, io: Io): Promise<SchemaSupply> {
   const url = textOption(args, 'registry')
-  const registry = url === undefined ? undefined : new Registry(url, io.env)
+  const registry = url === undefined ? undefined : new (await import('./registry.ts')).Registry(url, io.env)
   const files = await readSchemaFiles((args.values.schemas ?? []) as readonly string[], io)
   const schemas = await loadSchemas({ files })
   const notes = formatSchemaProblems(schemas.problems)

@@ -19,7 +19,7 @@ import {
 import { EXIT } from '../process/command.ts'
 import type { Io } from '../process/io.ts'
 import type { Routes } from '../server/page-server.ts'
-import { RegistryError } from './registry-http.ts'
+import { RegistryError } from './registry-error.ts'
 import type { Registry, SchemaRequest } from './registry.ts'
 
 /** After a failure, the registry is left alone for this long. A tap can run for days. */
