@@ -70,6 +70,7 @@ test('calculators keep their input through a reload and Back, and their link ope
   await page.getByRole('link', { name: 'Wire types' }).click()
   const uuid = page.getByRole('group', { name: 'UUID calculator' })
   await uuid.getByLabel('Value').fill('AAAAAAAAAAAAAAAAAAAAAg')
+  await expect(page).toHaveURL(/#1\.UUID=AAAAAAAAAAAAAAAAAAAAAg$/)
   const link = page.url()
   await page.goBack()
   await expect(page.getByLabel('Key', { exact: true })).toHaveValue('Zoë 日本 😀')
