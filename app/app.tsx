@@ -1,6 +1,7 @@
 /** The shell around every page: skip link, top bar, the page for the current URL, dialogs, and the live region. */
 import { Suspense, useEffect, useLayoutEffect } from 'react'
 import { loadDescriptions } from '../codec/index.ts'
+import { focusOnArrival } from './ui/focus-on-arrival.ts'
 import { lazyPart } from './ui/lazy-part.tsx'
 import { MessageArea } from './ui/message-area.tsx'
 import { PendingOverlay } from './ui/overlay.ts'
@@ -106,9 +107,6 @@ function RestoreScroll() {
 
 /** Moves the focus to the heading of the new page when that page is drawn, so that screen readers start there. */
 function FocusHeading() {
-  useLayoutEffect(() => {
-    if (!document.activeElement?.matches('input, textarea'))
-      document.querySelector<HTMLElement>('main h1')?.focus({ preventScroll: true })
-  }, [])
+  useLayoutEffect(() => focusOnArrival(document.querySelector('main h1')), [])
   return null
 }

@@ -93,6 +93,23 @@ freshTest('the index loads at the first letter, and Enter waits for it unless a 
   await expect(page).toHaveURL(/manual\/tls\//)
 })
 
+freshTest('a page that loads late leaves the focus in the search', async ({ page }) => {
+  const held: Route[] = []
+  await page.route(/reference-page-[\w-]+\.js$/, (route) => void held.push(route))
+  await openApi(page, 'OffsetDelete')
+  await page.keyboard.press('/')
+  await page.keyboard.type('UNKNOWN_TOPIC_I')
+  await page.keyboard.press('Enter')
+  await expect(page).toHaveURL(/#UNKNOWN_TOPIC_ID$/)
+  await page.keyboard.press('/')
+  await page.keyboard.type('key')
+  await expect.poll(() => held.length).toBe(1)
+  await held[0]!.continue()
+  await expect(page.locator('#UNKNOWN_TOPIC_ID')).toBeInViewport()
+  await page.keyboard.type(' log')
+  await expect(page.locator('#search')).toHaveValue('key log')
+})
+
 freshTest('without the index, the search says so and Enter takes a name; later it tries again', async ({ page }) => {
   await page.route(INDEX, (route) => route.fulfill({ status: 404, body: 'Not found' }))
   await openApi(page, 'OffsetDelete')

@@ -5,6 +5,7 @@ import { currentUrl } from '../../routing/browser-history.ts'
 import type { Visit } from '../../routing/router.ts'
 import { pageTitle } from '../../text/page-title.ts'
 import { translateMode } from '../../text/translate-mode.ts'
+import { focusOnArrival } from '../../ui/focus-on-arrival.ts'
 import './article.css'
 
 interface ArticleProps<T> {
@@ -36,7 +37,7 @@ export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
     const target = document.getElementById(currentUrl().hash.slice(1))
     target?.closest('details')?.setAttribute('open', '')
     target?.scrollIntoView()
-    target?.focus({ preventScroll: true })
+    focusOnArrival(target)
   }, [title, section, id])
   return (
     <div className={`article article-${section}`}>

@@ -3,6 +3,7 @@ import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react'
 import { capitalise, hexDigits, hexEncode } from '../../../codec/index.ts'
 import type { WireType } from '../../text/reference/wire-types.ts'
 
+import { focusOnArrival } from '../../ui/focus-on-arrival.ts'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { decodeBytes, encodeText, readHex, type BitGroup, type Converted } from './convert.ts'
 import { type CalculatorInput, leadsLink, linkToInput, useLinkedInput } from './use-linked-input.ts'
@@ -86,7 +87,7 @@ export function Calculator({ wire, showsExample = false, renderResult, renderAro
     if (!leadsLink(listParameters(name))) return
     const section = element.current!.closest('section')
     section?.scrollIntoView()
-    section?.focus({ preventScroll: true })
+    focusOnArrival(section)
   }, [name])
   const calculator = (
     <div ref={element} className="calculator" role="group" aria-label={`${name} calculator`}>
