@@ -2,6 +2,7 @@
 import {
   addTapEnd,
   apiName,
+  decodeAs,
   ExchangeChecker,
   FrameList,
   KafkaStream,
@@ -9,6 +10,8 @@ import {
   OrderChecker,
   plainBytes,
   type PeerClose,
+  specOf,
+  withShortPaths,
 } from '../../codec/index.ts'
 import { FrameBuffer } from './frame-buffer.ts'
 import { MalformedWarnings } from './malformed-warnings.ts'
@@ -124,8 +127,9 @@ export class TappedConversation implements TapWatcher {
       if (this.#brokenRules.has(label + api + rule)) continue
       this.#brokenRules.add(label + api + rule)
       const [, broker] = list.connections[list.connection(index)]!.names
+      const place = withShortPaths(path, decodeAs(bytes, specOf(list, index, bytes)))
       this.#options.note(
-        `${label}: the ${api} response of ${broker} does not match its request, at ${path}. ${title} ${rule}`,
+        `${label}: the ${api} response of ${broker} does not match its request, at ${place}. ${title} ${rule}`,
       )
     }
   }

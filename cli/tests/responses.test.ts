@@ -62,7 +62,9 @@ describe.each(CASES)('$id', ({ id, kind, fields, pairs, capture }) => {
       [false, bytesOf(pairs[0]!.request)],
       [true, bytesOf(pairs[0]!.wrong)],
     ] as const
-    expect(tap(...exchange, ...exchange)).toEqual([expect.stringContaining('does not match its request')])
+    const notes = tap(...exchange, ...exchange)
+    expect(notes).toEqual([expect.stringContaining('does not match its request')])
+    expect(notes[0]).not.toMatch(/\bbody\.\w+\[/)
   })
 })
 

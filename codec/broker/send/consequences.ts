@@ -1,6 +1,7 @@
 /** What a request would delete or overwrite, read from its bytes. The page asks before it sends such a request. */
 import { apiName } from '../../catalog/api-keys.ts'
 import { formatProblem } from '../../layout/format-problem.ts'
+import { withShortPaths } from '../../layout/short-paths.ts'
 import { decodeRequest, READ_ONLY_APIS } from './policy.ts'
 import { RowReader, shortenList } from './row-reader.ts'
 
@@ -258,7 +259,7 @@ export function findConsequence(bytes: Uint8Array, topicNames?: ReadonlyMap<stri
   // Warnings count too: a broker can read a duplicate tag or a newer version differently.
   const problem = layout.problems.find(({ code }) => code !== 'explicit-default')
   if (problem) {
-    const doubt = `The bytes are not exactly one valid request, so their effect is uncertain. ${formatProblem(problem)}`
+    const doubt = `The bytes are not exactly one valid request, so their effect is uncertain. ${withShortPaths(formatProblem(problem), layout)}`
     return { action, targets, doubt }
   }
   return rule === null || body.value('ValidateOnly') === true || applies?.(body) === false

@@ -9,6 +9,7 @@ import { formatProblem } from '../../layout/format-problem.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { isBroken, MAX_FRAME_BYTES } from '../../layout/problem.ts'
 import { ASTERISK, isMasked, secretsIn } from '../../layout/secrets.ts'
+import { withShortPaths } from '../../layout/short-paths.ts'
 import { judgeLayout } from '../../rules/verdict.ts'
 import { formatViolation } from '../../rules/violations.ts'
 
@@ -95,7 +96,7 @@ function explainWrite(layout: Layout): string | undefined {
   // Warnings count too: a broker can read a duplicate tag or a newer version differently.
   const problem = layout.problems.find(({ code }) => code !== 'explicit-default')
   if (problem)
-    return `The bytes do not decode as exactly one valid request, so they need --allow-writes. ${diagnoseRequest(layout) ?? formatProblem(problem)}`
+    return `The bytes do not decode as exactly one valid request, so they need --allow-writes. ${diagnoseRequest(layout) ?? withShortPaths(formatProblem(problem), layout)}`
   const { apiKey = -1 } = layout.subject
   if (!READ_ONLY_APIS.includes(apiName(apiKey)))
     return `${apiName(apiKey)} is not a read-only API, so it needs --allow-writes.`
@@ -116,14 +117,14 @@ export function diagnoseRequest({ bytes, problems }: Layout): string | undefined
   if (!error) return undefined
   if (decodeAs(bytes, { ...REQUEST, format: 'header+body' }).problems.length === 0)
     return `The request lacks its size. Put ${bytes.length} before it as an int32 (--layout header+body in wirescope send).`
-  const { foreign, rootCause, explanations } = diagnose(bytes, REQUEST)
+  const { foreign, rootCause, explanations, layout } = diagnose(bytes, REQUEST)
   if (foreign) return formatForeign(foreign)
-  return rootCause ? formatRootCause(rootCause, explanations[0]) : formatProblem(error)
+  return withShortPaths(rootCause ? formatRootCause(rootCause, explanations[0]) : formatProblem(error), layout)
 }
 
 /** The first rule that a write breaks, with the broker's reaction. Other parts of the request can still take effect. */
 export function findRejection(bytes: Uint8Array): string | undefined {
   const layout = decodeRequest(bytes)
   const [violation] = explainWrite(layout) === undefined ? [] : judgeLayout(layout).violations
-  return violation && formatViolation(violation)
+  return violation && withShortPaths(formatViolation(violation), layout)
 }

@@ -10,8 +10,9 @@ import {
   type Side,
   type StructValue,
 } from '../../index.ts'
+import { findConsequence } from './consequences.ts'
 import { findMisrouting } from './misrouting.ts'
-import { decodeRequest, findSendRefusal, READ_ONLY_APIS } from './policy.ts'
+import { decodeRequest, findRejection, findSendRefusal, READ_ONLY_APIS } from './policy.ts'
 
 const frame = (api: string, version: number, body: StructValue = {}, side: Side = 'request') =>
   encodeFrame({ side, apiKey: getApi(api)!.apiKey, version, body })
@@ -19,6 +20,18 @@ const sized = (...bytes: number[]) => Uint8Array.from([0, 0, 0, bytes.length, ..
 const topics = [{ name: 'new' }]
 const harmless = frame('ListGroups', 0)
 const replicaState = (id: number) => [1, 13, id, id, id, id, ...Array<number>(9).fill(0)]
+
+it('names a field by its last unambiguous part', () => {
+  const deletion = frame('DeleteRecords', 0, { topics: [{ name: 'a', partitions: [{ partitionIndex: 1 }] }] })
+  const truncated = sized(...deletion.subarray(4, -6))
+  const creation = frame('CreateTopics', 4, { topics: [{ name: 'a b', numPartitions: 1, replicationFactor: 1 }] })
+  const texts = [findSendRefusal(truncated, false), findConsequence(truncated)?.doubt, findRejection(creation)]
+  expect(texts).toEqual([
+    expect.stringContaining(': Partitions[0].Offset at 0x001d'),
+    expect.stringContaining(', Topics[0].Partitions.length declares'),
+    expect.stringContaining(', Topics[0].Name: '),
+  ])
+})
 
 describe('read-only mode', () => {
   it('allows exactly the APIs that the manual lists', () => {
