@@ -8,8 +8,8 @@ const INDEXED = /^(?:decode\/|learn\/|exercises\/.|manual\/|releases\/|reference
 const SKIPPED = `nav, svg, label, h1, .visually-hidden, .fields, .calculator, .calculation, .segmented, .legend,
   .story-state, .story-steps, .story-part > header, .story-arrows, .story-diagram, .story-source, .story-present,
   .unit-place, .unit-end, .exercise-head, .exercise-no-script, .frame-title, .frame-edited, .exchange-actions, .lesson-actions,
-  .figure-links, .program, .language-js, .reference-links, .reference-rules, .api-properties, thead, .course-moved, .course-continue,
-  .course-parts, .releases-matrix, .paste-foot, .paste-samples, .paste-links,
+  .figure-links, .program, .language-js, .reference-links, .reference-rules, .api-properties, .course-moved, .course-continue,
+  .course-parts, .releases-matrix tbody, .paste-foot, .paste-samples, .paste-links,
   #apis table`
 /** Of an API's reference, the fields are found by name, and the rest repeats the editor and other references. */
 const API_REFERENCE_END = '<section id="request"'
@@ -36,7 +36,8 @@ export function listSections(pages: ReadonlyMap<string, string>): Section[] {
 /** A section begins at each anchor. One without a heading continues the section before it, and has its title. */
 function cutPage(path: string, main: Element): Section[] {
   const page = main.querySelector('h1')!.textContent
-  for (const element of main.querySelectorAll(SKIPPED)) element.remove()
+  // Only the releases' table has answers in its head.
+  for (const element of main.querySelectorAll(path === 'releases/' ? SKIPPED : `${SKIPPED}, thead`)) element.remove()
   const sections = [{ href: path, title: page, page, text: '' }]
   const titles = new Set<Node>()
   const visit = (node: Node): void => {

@@ -235,7 +235,9 @@ function fieldsFor(query: string, { fields }: SearchIndex): Ranked[] {
 }
 
 function matchFieldAndApi(words: readonly string[], field: string, api: string): ReturnType<typeof matchName> {
-  const own = words.filter((word) => api.toLowerCase().includes(word.toLowerCase()))
+  // `hot` is no word of FetchSnapshot.
+  const beginsWord = (at: number): boolean => /[A-Z]/.test(api.charAt(at)) || api[at - 1] === ' '
+  const own = words.filter((word) => beginsWord(api.toLowerCase().indexOf(word.toLowerCase())))
   const rest = words.filter((word) => !own.includes(word)).join('')
   const match = own.length === 0 || rest === '' ? null : matchName(rest.toLowerCase(), field)
   // Reject a match inside a word, or `client id` would find ValidateOnly of AlterClientQuotas.

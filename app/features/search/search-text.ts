@@ -10,6 +10,13 @@ export interface TextSearch {
   readonly hasWords: (query: string) => boolean
 }
 
+interface Candidate {
+  readonly section: Section
+  readonly score: number
+  /** The stems of the section that matched. */
+  readonly matched: readonly string[]
+}
+
 const MAX_CANDIDATES = 100
 const MAX_MATCHES = 10
 const MAX_OF_ONE_PAGE = 2
@@ -24,10 +31,16 @@ const FUZZINESS = 0.2
 
 /** Exercises ask rather than answer, and most who want an error, a setting or a name in a program type that name. */
 const MINOR_PAGES = /^(?:exercises|reference\/(?:errors|settings)|manual\/(?:library|json-output))\//
-const MINOR_WEIGHT = 0.8
+const MINOR_WEIGHT = 0.6
+
+/** A page on which further sections match is more likely about the question. */
+const SUPPORTING_SECTIONS = 2
+const SUPPORT_WEIGHT = 0.4
 
 /** The stems of words that many say, and of those that the site has in their place. */
-const SYNONYMS = new Map([listStems('message record'), listStems('SSL TLS')].map(([said, written]) => [said, written]))
+const SYNONYMS = new Map(
+  ['message record', 'SSL TLS', 'compact compaction'].map(listStems).map(([said, written]) => [said, written]),
+)
 
 /** `json` is what `writeTextIndex` wrote. */
 export function createTextSearch(json: string): TextSearch {
@@ -53,11 +66,12 @@ export function createTextSearch(json: string): TextSearch {
       fuzzy: (stem) => stem.length >= MIN_FUZZY_LENGTH && countSections(stem) === 0 && FUZZINESS,
     })
     const isAskedFor = ({ title }: Section): boolean => listStems(title).join() === stems.join()
-    const ranked = found
+    const candidates = found
       .slice(0, MAX_CANDIDATES)
-      .map(({ id, terms: matched }) => ({ section: sections[id as number]!, matched }))
-      .sort((a, b) => Number(isAskedFor(b.section)) - Number(isAskedFor(a.section)))
-    return ranked
+      .map(({ id, score, terms: matched }) => ({ section: sections[id as number]!, score, matched }))
+    // One word is not spread over sections, as the words of a question are.
+    return (stems.length > 1 ? addSupport(candidates) : candidates)
+      .sort((a, b) => Number(isAskedFor(b.section)) - Number(isAskedFor(a.section)) || b.score - a.score)
       .filter(createRepeatFilter())
       .slice(0, MAX_MATCHES)
       .map(({ section, matched }) => toMatch(section, new Map(matched.map((stem) => [stem, weigh(stem)]))))
@@ -66,8 +80,18 @@ export function createTextSearch(json: string): TextSearch {
   return { find, hasWords: (query) => readStems(query).every(countSections) }
 }
 
+/** Adds a share of its page's next best scores to each candidate's. `candidates` has the best first. */
+function addSupport(candidates: readonly Candidate[]): Candidate[] {
+  const paths = candidates.map(({ section }) => section.href.split('#')[0])
+  return candidates.map((candidate, at) => {
+    const supporting = candidates.filter((_, i) => paths[i] === paths[at]).slice(1, 1 + SUPPORTING_SECTIONS)
+    const support = supporting.reduce((sum, { score }) => sum + score, 0)
+    return { ...candidate, score: candidate.score + SUPPORT_WEIGHT * support }
+  })
+}
+
 /** The variants of a story count as one page, and have many titles in common. */
-function createRepeatFilter(): (match: { readonly section: Section }) => boolean {
+function createRepeatFilter(): (candidate: Candidate) => boolean {
   const titlesByPage = new Map<string, readonly string[]>()
   return ({ section: { page, title } }) => {
     const titles = titlesByPage.get(page) ?? []

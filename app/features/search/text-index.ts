@@ -33,11 +33,15 @@ const splitWords = (text: string): string[] =>
   (text.replace(/['’]s\b/g, '').match(NAME) ?? []).flatMap((name) => {
     const words = name.split(WORD_BREAK)
     if (words.length === 1) return words
-    // The parts of 4.0 or 127.0.0.1 mean nothing.
-    return /^[\d.]+$/.test(name) ? [name] : [words.join(''), ...words]
+    // The parts of 4.0 or 127.0.0.1 mean nothing, and 4.0.0 is 4.0.
+    return /^[\d.]+$/.test(name) ? [name.replace(/(?<=\.\d+)\.0$/, '')] : [words.join(''), ...words]
   })
 
-export const stemWord = (word: string): string | null => (STOP_WORDS.has(word.toLowerCase()) ? null : stemmer(word))
+export function stemWord(word: string): string | null {
+  if (STOP_WORDS.has(word.toLowerCase())) return null
+  // The stemmer would join a log's compaction with the compact encodings.
+  return /^compact(?:ion|ed)/i.test(word) ? 'compaction' : stemmer(word)
+}
 
 export const listStems = (text: string): string[] => splitWords(text).flatMap((word) => stemWord(word) ?? [])
 

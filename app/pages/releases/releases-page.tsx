@@ -21,9 +21,9 @@ export function ReleasesPage() {
     <main id="main" className="releases" tabIndex={-1}>
       <h1 tabIndex={-1}>API versions by Kafka release</h1>
       <p>
-        These versions were read from each release’s kafka-clients jar. A <b>bold</b> range differs from the release
-        before, and versions in parentheses are unstable. A patch release has a column only if it changed something. To
-        see which clients an upgrade would break, open a capture and choose Upgrade.
+        The versions that each release supports were read from its kafka-clients jar. A <b>bold</b> range differs from
+        the release before, and versions in parentheses are unstable. A patch release has a column only if it changed
+        something. To see which clients an upgrade would break, open a capture and choose Upgrade.
       </p>
       <div className="releases-matrix" role="group" aria-label="APIs against releases" tabIndex={0}>
         <table>
