@@ -14,8 +14,13 @@ import {
 import { SECTION_LENGTH } from '../input/open-file.ts'
 import { ListedFrames } from './listed-frames.ts'
 
+interface Paired {
+  /** The same for a request and its response: their connection, if it is known, and the correlation id. */
+  readonly exchange?: string
+}
+
 /** One message to encode. The options must give the values that are missing here. */
-export interface BodyDocument {
+export interface BodyDocument extends Paired {
   readonly kind: 'body'
   readonly body: unknown
   readonly header?: unknown
@@ -27,7 +32,7 @@ export interface BodyDocument {
 }
 
 /** A frame that is already encoded. */
-export interface LoggedDocument extends LoggedFrame {
+export interface LoggedDocument extends LoggedFrame, Paired {
   readonly kind: 'logged'
   /** Why the bytes are not those that were sent. */
   readonly warning?: string
@@ -78,6 +83,7 @@ export async function* readJsonDocuments(
   utf8?: Utf8Check,
 ): AsyncGenerator<DocumentSection> {
   let isLog = false
+  let entries = 0
   const listed = new ListedFrames()
   const parse = (
     section: TextSection,
@@ -99,11 +105,13 @@ export async function* readJsonDocuments(
   const isOneText = INDENTED_JSON.test(head) && !head.includes('"requestHeader"')
   for await (const { values, log, ...lines } of readSections(texts, parse, isOneText ? Infinity : SECTION_LENGTH)) {
     const documents = values.flatMap((one) => framesIn(one, listed))
-    for (const entry of log?.documents ?? [])
+    for (const entry of log?.documents ?? []) {
+      entries++
       for (const frame of await encodeLogEntry(entry)) {
         utf8?.checkLogged(frame.bytes)
-        documents.push({ kind: 'logged', ...frame })
+        documents.push({ kind: 'logged', ...frame, exchange: `entry ${entries}` })
       }
+    }
     yield { documents, ...lines }
   }
 }
@@ -145,7 +153,7 @@ function framesIn(json: unknown, listed: ListedFrames): Document[] {
       kind: 'body',
       body,
       ...(typeof hex === 'string' && { hex }),
-      ...(isObject(header) && { header }),
+      ...(isObject(header) && { header, exchange: String(header.correlationId) }),
       ...(typeof apiKey === 'number' && { apiKey }),
       ...(typeof version === 'number' && { version }),
       ...((side === 'request' || side === 'response') && { side }),

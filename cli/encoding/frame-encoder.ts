@@ -1,5 +1,5 @@
 /** Encodes the documents of one input as the options say, and tells what it did not write as asked. */
-import { EncodeError, getApi } from '../../codec/index.ts'
+import { API, EncodeError, getApi, setBounded } from '../../codec/index.ts'
 import { findApi } from '../process/arguments.ts'
 import { UsageError } from '../process/command.ts'
 import type { Io } from '../process/io.ts'
@@ -11,6 +11,9 @@ import { rewriteFrame } from './rewrite-frame.ts'
 export class FrameEncoder {
   readonly #apis = new Set<number>()
   readonly #noted = new Set<string>()
+  /** The requests that await their response, by exchange. Null if several do, so that it could answer any of them. */
+  readonly #pending = new Map<string, Document | null>()
+  readonly #requests = new WeakMap<Document, Document>()
   #changesVersion = false
 
   constructor(
@@ -21,6 +24,7 @@ export class FrameEncoder {
   /** The documents of the chosen side. Throws UsageError if `--version` would change frames of several APIs. */
   select(documents: readonly Document[]): Document[] {
     const { side, version } = this.options
+    for (const document of documents) this.#pair(document)
     const selected = documents.filter((one) => side === undefined || (one.side ?? side) === side)
     if (version === undefined) return selected
     for (const { apiKey = -1, version: own } of selected) {
@@ -32,6 +36,28 @@ export class FrameEncoder {
     throw new UsageError(
       `--version is for frames of one API, but the input has ${names}. Select one with "wirescope frames --filter"`,
     )
+  }
+
+  #pair(document: Document): void {
+    const { exchange, side, apiKey } = document
+    // Large requests with acks=0 would pile up, and their responses repeat nothing.
+    if (exchange === undefined || apiKey === API.Produce) return
+    const request = this.#pending.get(exchange)
+    if (side === 'request') setBounded(this.#pending, exchange, request === undefined ? document : null)
+    else if (request) {
+      this.#requests.set(document, request)
+      this.#pending.delete(exchange)
+    }
+  }
+
+  #findRequest(response: Document): LoggedDocument | undefined {
+    const request = this.#requests.get(response)
+    if (request?.kind !== 'body') return request
+    const { apiKey = -1, version = -1 } = request
+    const own = attemptEncoding(request, {})
+    return own instanceof EncodeError
+      ? undefined
+      : { kind: 'logged', side: 'request', apiKey, version, bytes: own.bytes, leftOut: [] }
   }
 
   async encode(document: Document, number: number): Promise<Encoded> {
@@ -54,7 +80,7 @@ export class FrameEncoder {
     if (edited && !(edited instanceof EncodeError)) return edited
     if (own instanceof EncodeError) throw own
     const frame = { kind: 'logged', apiKey, side, version, bytes: own.bytes, leftOut: [] } as const
-    return { ...(await rewriteFrame(frame, options, label)), isMasked: own.isMasked }
+    return { ...(await rewriteFrame(frame, options, label, this.#findRequest(document))), isMasked: own.isMasked }
   }
 
   #rewrite(document: LoggedDocument, label: string): Promise<Encoded> {
@@ -62,7 +88,7 @@ export class FrameEncoder {
     for (const path of document.leftOut)
       this.note(`The log leaves out the records at ${path} (${document.side}): an empty batch is there instead.`)
     for (const key of document.unread ?? []) this.#noteOnce(describeUnread(key))
-    return rewriteFrame(document, this.options, label)
+    return rewriteFrame(document, this.options, label, this.#findRequest(document))
   }
 
   #noteOnce(text: string): void {

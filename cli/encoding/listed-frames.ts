@@ -22,9 +22,9 @@ export class ListedFrames {
 
   /** Throws InputError. */
   read(line: JsonObject): LoggedDocument {
-    const frame = readLine(line)
-    if (frame.isMessage === false) return frame
     const key = JSON.stringify([line.stream, line.correlationId])
+    const frame = { ...readLine(line), exchange: key }
+    if (frame.isMessage === false) return frame
     if (frame.side === 'request') {
       const request = withRequestEdits(frame, line)
       if (request.editedVersion !== undefined) this.#edited.set(key, request)

@@ -18,8 +18,13 @@ import type { Encoded, EncodeOptions } from './encode-document.ts'
 
 const SIZE_BYTES = 4
 
-/** `label` names the frame in errors. Rejects with InputError and UsageError. */
-export async function rewriteFrame(document: LoggedDocument, options: EncodeOptions, label: string): Promise<Encoded> {
+/** `label` names the frame in errors. A converted response repeats its `request`. Rejects with InputError and UsageError. */
+export async function rewriteFrame(
+  document: LoggedDocument,
+  options: EncodeOptions,
+  label: string,
+  request?: LoggedDocument,
+): Promise<Encoded> {
   const { side, apiKey } = document
   const api = getApi(apiKey)
   if (api && options.api !== undefined && findApi(options.api).api.apiKey !== apiKey)
@@ -29,7 +34,7 @@ export async function rewriteFrame(document: LoggedDocument, options: EncodeOpti
   const isDescribed = apiKey < 0 && options.api !== undefined
   const known = isDescribed ? { ...document, apiKey: findApi(options.api).api.apiKey, version } : document
   const { frame, notes } =
-    version === known.version ? { frame: known, notes: [] } : await convert(known, version, label)
+    version === known.version ? { frame: known, notes: [] } : await convert(known, version, label, request)
   const name = `${api?.name ?? ''} ${side} v${version}`
   if (frame.isMessage === false) return { name, bytes: frame.bytes }
   let { bytes } = frame
@@ -53,6 +58,7 @@ async function convert(
   frame: LoggedDocument,
   version: number,
   label: string,
+  request: LoggedDocument | undefined,
 ): Promise<{ frame: LoggedDocument; notes: string[] }> {
   const refusal = (reason: string): InputError => new InputError(`${label} cannot become v${version}: ${reason}.`)
   const api = getApi(frame.apiKey)
@@ -63,12 +69,14 @@ async function convert(
   const isRefusal = frame.side === 'response' && isVersionRefusal(frame.apiKey, withSize(frame))
   if (isRefusal) return { frame, notes: [] }
   await loadCodecs()
-  const result = convertExactly(decode(frame), version)
+  const isAnswer = request?.apiKey === frame.apiKey && request.version === frame.version && isWellFormed(request)
+  const result = convertExactly(decode(frame), version, isAnswer ? decode(request) : undefined)
   const remedy = 'Edit the output of "wirescope decode --format json"'
   if ('lost' in result) throw refusal(`it would lose ${result.lost}. ${remedy}`)
   if ('unknown' in result) throw refusal(`it has no value for ${result.unknown}, which clients need. ${remedy}`)
-  const notes = result.added.map(({ field, origin }) => {
+  const notes = result.added.map(({ field, source, origin }) => {
     const message = `${api.name} ${frame.side} v${version}`
+    if (source === 'request') return `${field.name} in ${message} repeats the request.`
     return origin === undefined
       ? `${message} also has ${field.name}, which gets its default.`
       : `${field.name} in ${message} is derived from ${origin}.`

@@ -55,6 +55,21 @@ describe.each(['frames', 'decode'])('encode with the JSON of %s', (command) => {
     expect(notes).toContain('ErrorCode in OffsetFetch response v5 is derived from the partitions, which it replaces.')
   })
 
+  it('lets a response repeat its own request', async () => {
+    const coordinator = { nodeId: 1, host: 'k', port: 9092 }
+    const exchange = (key: string) => [frameOf('request', 10, 3, { key }), frameOf('response', 10, 3, coordinator)]
+    const answer = (key: string) => frameOf('response', 10, 4, { coordinators: [{ key, ...coordinator }] })
+    const json = await list(command, ...exchange('billing'), ...exchange('audit'))
+    const { out, notes } = await encode(json, '--version', '4', '--side', 'response')
+    expect(out).toBe(`${answer('billing')}\n${answer('audit')}\n`)
+    expect(notes).toContain('Key in FindCoordinator response v4 repeats the request.')
+
+    const [first, response, second] = json.split('\n')
+    const unclear = await encode([first, second, response].join('\n'), '--version', '4', '--side', 'response')
+    expect(unclear.out).toBe(`${answer('')}\n`)
+    expect(unclear.notes).toContain('also has Key, which gets its default.')
+  })
+
   it.each(command === 'frames' ? [0, 2] : [0])('leaves the refusal of ApiVersions v%i in v0', async (version) => {
     const refusal = frameOf('response', 18, 0, { errorCode: 35 })
     const json = await list(command, frameOf('request', 18, version, {}), refusal)
