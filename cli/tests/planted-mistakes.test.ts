@@ -111,6 +111,48 @@ it.each([1, 3, 500])('names a little-endian size in a response of %i topics', as
   expect(await listFindings(capture)).toMatchObject([{ message: expect.stringContaining('little-endian') as string }])
 })
 
+describe('a size that is too small', () => {
+  const request = (id: number): Step => ['client', metadata('request', id)]
+  const shortBy = (count: number, bytes: Uint8Array) => withSize(bytes, bytes.length - 4 - count)
+  const [first, second] = [1, 2].map((id) => shortBy(4, metadata('response', id))) as [Uint8Array, Uint8Array]
+  const respond = (bytes: Uint8Array): Step => ['broker', bytes]
+  it.each<[string, Step[]]>([
+    ...[1, 4, 8].map((count): [string, Step[]] => [`by ${count}`, exchange(1, (bytes) => shortBy(count, bytes))]),
+    ['with 500 topics', exchange(1, (bytes) => shortBy(4, bytes), 500)],
+    ['in a segment of its own', [request(1), respond(first.subarray(0, 4)), respond(first.subarray(4))]],
+    ['in two responses of one segment', [request(1), request(2), respond(concat([first, second]))]],
+    ['in a request', [['client', shortBy(4, metadata('request', 1))]]],
+  ])('is the cause %s, also after saving', async (_, steps) => {
+    const capture = captureOf(steps)
+    const saved = ['jsonl', 'pcapng'].map(async (format) => (await runWith(['frames', '-f', format], capture)).bytes)
+    for (const input of [capture, ...(await Promise.all(saved))]) {
+      const cause = expect.stringMatching(/Cause: The size at 0x0000 is \d+, but \d+ bytes follow/) as string
+      expect(await listFindings(input)).toMatchObject([{ code: 'malformed-frame', message: cause }])
+      expect((await runWith(['decode'], input)).out).toEqual(cause)
+    }
+  })
+
+  it('is the cause if it was left at 0', async () => {
+    const [finding] = await listFindings(captureOf(exchange(1, (bytes) => withSize(bytes, 0))))
+    expect(finding!.message).toContain('The size at 0x0000 is 0, but 39 bytes follow it.')
+  })
+
+  it('is not blamed for a last field that is missing before the next response', async () => {
+    const [cut, sound] = [withSize(metadata('response', 1).slice(0, -4)), metadata('response', 2)]
+    const [finding] = await listFindings(captureOf([request(1), request(2), respond(concat([cut, sound]))]))
+    expect(finding!.message).toContain('Partitions')
+  })
+
+  it.each([4, 12, 30])('by %i shows no password behind it', async (count) => {
+    const header = { correlationId: 9, clientId: 'app' }
+    const body = { authBytes: utf8Encode('\0alice\0Zq7-heron') }
+    const login = encodeFrame({ side: 'request', apiKey: 36, version: 1, header, body })
+    const capture = captureOf([...exchanges(1), ['client', shortBy(count, login)]])
+    for (const command of [['frames', '-f', 'jsonl'], ['frames', '-f', 'pcapng'], ['decode'], ['summary']])
+      expect((await runWith(command, capture)).out).not.toMatch(/Zq7|eron|5a ?71|72 ?6f ?6e/)
+  })
+})
+
 it('has one finding for each mistake in an API, however many frames show it', async () => {
   const steps = [withoutThrottleTime, withHeaderTags].flatMap((mistake, i) =>
     Array.from({ length: 500 }, (_, n) => exchange(1 + 500 * i + n, mistake, 1 + (n % 3))).flat(),

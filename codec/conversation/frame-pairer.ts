@@ -4,6 +4,7 @@ import { API } from '../catalog/api-keys.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import { PendingRequests } from '../frame/pairing.ts'
 import { responseSpec } from '../frame/response-spec.ts'
+import { findMessageEnd } from '../frame/unfinished-frame.ts'
 import type { FrameList } from './frame-list.ts'
 import { isRequest, REQUEST_HEAD, RESPONSE_HEAD, SIZE_LENGTH } from './frame-start.ts'
 import type { FrameHead } from './probation.ts'
@@ -53,6 +54,28 @@ export class FramePairer {
     const request = this.#pending.peek(int32At(bytes, SIZE_LENGTH))
     if (request === undefined) return undefined
     return responseSpec({ apiKey: this.#list.apiKey(request), version: this.#list.version(request) }, bytes)
+  }
+
+  /**
+   * The size that a frame should have, given the rest of its segment from the header at `start` on. It is larger than `size`
+   * if no frame follows there, and a whole message reaches to the next frame or to the end of the segment.
+   */
+  correctSize(size: number, data: Uint8Array, start: number, end: number, isResponse: boolean): number {
+    if (size < 0 || start + size > end || this.#isBoundary(data, start + size, end, isResponse)) return size
+    // The size itself can be in an earlier segment.
+    const head = new Uint8Array(REQUEST_HEAD)
+    new DataView(head.buffer).setInt32(0, end - start)
+    head.set(data.subarray(start, start + REQUEST_HEAD - SIZE_LENGTH), SIZE_LENGTH)
+    const spec = this.findSpec(head, isResponse)
+    const messageEnd = spec ? findMessageEnd(data.subarray(0, end), start, end - start, spec) : -1
+    const isTooSmall = messageEnd > start + size && this.#isBoundary(data, messageEnd, end, isResponse)
+    return isTooSmall ? messageEnd - start : size
+  }
+
+  #isBoundary(data: Uint8Array, at: number, end: number, isResponse: boolean): boolean {
+    if (end - at < RESPONSE_HEAD) return at === end
+    const second = int32At(data, at + SIZE_LENGTH)
+    return isResponse ? this.#pending.peek(second) !== undefined : isRequest(int32At(data, at), second)
   }
 
   /** Returns the frame's index in the list. */

@@ -20,18 +20,23 @@ const SIZE_LENGTH = 4
 
 const skimmer = /* @__PURE__ */ new Skimmer<never>()
 
-/** `bytes` begin with the size, and have no gap. */
-export function judgeUnfinished(
+/** Where the message whose header is at `start` ends; negative if it is broken or TRUNCATED. An unknown one never ends. */
+export function findMessageEnd(
   bytes: Uint8Array,
+  start: number,
+  size: number,
   { side = 'request', apiKey = -1, version = -1 }: Partial<FrameSpec>,
-): UnfinishedFrame {
+): number {
   const api = getApi(apiKey)
-  if (!api || !inRange(api.versions, version)) return 'truncated'
+  if (!api || !inRange(api.versions, version)) return TRUNCATED
+  const body = skimmer.scan(resolveHeader(side, headerVersionOf(api, side, version)), bytes, start, bytes.length, size)
+  return body < 0 ? body : skimmer.scan(resolveMessage(messageOf(api, side), version), bytes, body, bytes.length, size)
+}
+
+/** `bytes` begin with the size, and have no gap. */
+export function judgeUnfinished(bytes: Uint8Array, spec: Partial<FrameSpec>): UnfinishedFrame {
   const size = int32At(bytes, 0)
-  const header = resolveHeader(side, headerVersionOf(api, side, version))
-  const body = skimmer.scan(header, bytes, SIZE_LENGTH, bytes.length, size)
-  const end =
-    body < 0 ? body : skimmer.scan(resolveMessage(messageOf(api, side), version), bytes, body, bytes.length, size)
+  const end = findMessageEnd(bytes, SIZE_LENGTH, size, spec)
   if (end === TRUNCATED) return 'truncated'
   const sizeCountsItself = size === bytes.length
   return end === bytes.length || sizeCountsItself ? 'wrong-size' : 'malformed'
