@@ -111,6 +111,12 @@ it.each([1, 3, 500])('names a little-endian size in a response of %i topics', as
   expect(await listFindings(capture)).toMatchObject([{ message: expect.stringContaining('little-endian') as string }])
 })
 
+it.each([1, 2, 3])('names a size that is %i too large, and keeps the next response', async (count) => {
+  const capture = captureOf([1, 2].flatMap((id) => exchange(id, (bytes) => withSize(bytes, bytes.length - 4 + count))))
+  const cause = expect.stringContaining(`is ${39 + count}, but`) as string
+  expect(await listFindings(capture)).toMatchObject([{ code: 'malformed-frame', count: 2, message: cause }])
+})
+
 describe('a size that is too small', () => {
   const request = (id: number): Step => ['client', metadata('request', id)]
   const shortBy = (count: number, bytes: Uint8Array) => withSize(bytes, bytes.length - 4 - count)
