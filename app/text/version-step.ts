@@ -34,9 +34,9 @@ export interface SteppedFrame {
 
 /**
  * The notice about these frames' steps; null if there is nothing to tell. After an edit, it only says what the version
- * cannot carry. `fallback` names what a failed step shows.
+ * cannot carry. `fallback` names what a failed step shows. `isStored` says whether the steps outlast a reload.
  */
-export function describeSteps(frames: readonly SteppedFrame[], fallback = ''): string | null {
+export function describeSteps(frames: readonly SteppedFrame[], { fallback = '', isStored = true }): string | null {
   const losses: string[] = []
   const remarks: string[] = []
   let canRestore = true
@@ -52,6 +52,7 @@ export function describeSteps(frames: readonly SteppedFrame[], fallback = ''): s
     }
     if (!isEdited) remarks.push(...describeChanges(side, to))
   }
-  if (losses.length > 0 && canRestore) losses.push('Changing back restores the values.')
+  if (losses.length > 0 && canRestore)
+    losses.push(`Changing back restores the values${isStored ? '' : ', until you reload'}.`)
   return [...new Set([...losses, ...remarks])].join(' ') || null
 }

@@ -64,7 +64,11 @@ export function convertFrame(frame: WholeFrame, version: number, request?: Uint8
     { api: getApi(apiKey)!, side, fallback: { bytes, version }, previous, request },
   )
   if (change.failed) return undefined
-  stepsByBytes.set(change.bytes, change.steps)
+  // Copies, because the way can lead back to a step of the editor, whose loss must then be told here.
+  noteSteps(
+    change.bytes,
+    change.steps.map((step) => ({ ...step })),
+  )
   return withBytes(change.bytes)
 }
 

@@ -13,6 +13,6 @@ export function findNotice(exchange: EditorExchange): string | null {
   }))
   const news = exchange.findUndoneEdits()
     ? 'Undo took back all earlier edits at once. Redo restores them.'
-    : describeSteps(frames, FILLING_LABELS[filling])
+    : describeSteps(frames, { fallback: FILLING_LABELS[filling] })
   return (conversions === dismissed ? null : news) ?? (linkNotice?.isTrue() ? linkNotice.text : null)
 }

@@ -112,7 +112,9 @@ test('a conversion names its loss, and the other side stays the edited one in an
   await screen.findByRole('group', { name: 'Side' })
   expect(notice()).toBeUndefined()
   await convertB(user, 'v2')
-  expect(notice()).toBe('The v2 request cannot carry GroupInstanceId. Changing back restores the values.')
+  expect(notice()).toBe(
+    'The v2 request cannot carry GroupInstanceId. Changing back restores the values, until you reload.',
+  )
   await user.click(screen.getByRole('button', { name: 'Response' }))
   expect([messages()[1], notice()]).toEqual(['Heartbeat v2 response', undefined])
   expect(bytesOfB()).toContain('00 00 12 34')
@@ -141,6 +143,8 @@ test('what the editor set aside returns here too', async () => {
   expect(notice() ?? '').not.toContain('The v2 request')
   await convertB(user, 'v3')
   expect(bytesOfB().replace(/\s/g, '')).toMatch(/00046d696e65$/)
+  await convertB(user, 'v2')
+  expect(notice()).toContain('The v2 request cannot carry GroupInstanceId.')
 })
 
 test('an untouched Error is made anew', async () => {

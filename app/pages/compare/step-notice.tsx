@@ -17,6 +17,9 @@ function useSteppedFrame(document: ByteDocument): SteppedFrame {
 export function StepNotice({ a, b }: Readonly<Record<Slot, ByteDocument>>) {
   const frames = [useSteppedFrame(a), useSteppedFrame(b)]
   const [dismissed, setDismissed] = useState<readonly SteppedFrame['step'][]>([])
-  const text = describeSteps(frames.filter(({ step }) => !dismissed.includes(step)))
+  const text = describeSteps(
+    frames.filter(({ step }) => !dismissed.includes(step)),
+    { isStored: false },
+  )
   return <Notice text={text} onDismiss={() => setDismissed(frames.map(({ step }) => step))} />
 }
