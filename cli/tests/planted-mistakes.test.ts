@@ -1,5 +1,6 @@
 /** Whoever writes a broker reads the cause of its mistake in every list, and in the tap's terminal. */
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { ConversationNotes } from '../../codec/analysis/notes.ts'
 import { concat } from '../../codec/bytes/byte-arrays.ts'
 import { encodeFrame, hexEncode, spliced, utf8Encode } from '../../codec/index.ts'
 import { readPackets } from '../../codec/testdata/cut-captures.ts'
@@ -236,7 +237,7 @@ describe('the tap', () => {
       for await (const chunk of captureStream(tap.buffer)) chunks.push(chunk)
       return concat(chunks)
     }
-    return { notes, play, save }
+    return { list: tap.list, notes, play, save }
   }
 
   it('warns once of each mistake, with its cause', () => {
@@ -267,6 +268,16 @@ describe('the tap', () => {
       )
     },
   )
+
+  it('saves a wrong correlation id as a finding, and not as lost frames', async () => {
+    const { list, play, save } = openTap()
+    const steps = exchange(7, () => metadata('response', 0))
+    play(steps)
+    // As the terminal's list does.
+    const notes = new ConversationNotes(list)
+    for (const [index, [, bytes]] of steps.entries()) notes.take(index, bytes as Uint8Array, [])
+    expect(await listFindings(await save())).toMatchObject([{ code: 'response-mismatch' }])
+  })
 
   it('waits for a sound frame that comes slowly', async () => {
     const { notes, play, save } = openTap()
