@@ -13,6 +13,9 @@ const INCOMPLETE_BYTES = [
   /(?:\\x[\da-f]{2}|0x[\da-f]{2}, ?|\\)((?:\\x?|0x|x)[\da-f]?)(?=[ .…]*$)/dgim,
   // Base64.
   /(?<![\w+/])(?:[\w+/]{4}){6,}([\w+/])(?=[ .…]*$)/dgm,
+  // Before words, only what no time or name looks like: many groups, or base64 of the zeros that begin a frame.
+  /(?:\b(?:[\da-f]{2}){1,4}[ :,-]{1,2}){8}(?:[\da-f]{2}){0,3}([\da-f])\b/dgi,
+  /(?<![\w+/])AA[\w+/]{2}(?:[\w+/]{4}){5,}([\w+/])(?![\w+/])/dg,
 ]
 
 /** Spaces take their place, so that all offsets stay. */
@@ -26,12 +29,13 @@ function withoutIncompleteBytes(text: string): string {
 
 const isSecret = ({ hasSecrets, isUnvetted }: InputResult): boolean => hasSecrets && isUnvetted !== true
 
-/** The text before a problem, with the quote that a cut has taken. Undefined if that gives nothing new. */
-function beforeProblem(text: string, { parsed }: InputResult): string | undefined {
-  if (!isInputProblem(parsed) || parsed.problem === 'no-bytes' || parsed.offset === 0) return undefined
-  return parsed.problem === 'unclosed'
-    ? text.replace(/[\s\\]*$/, '') + parsed.token.slice(-1)
-    : text.slice(0, parsed.offset)
+/** The texts before and after a problem, or the text with the quote that a cut has taken. All offsets stay. */
+function listAroundProblem(text: string, { parsed }: InputResult): string[] {
+  if (!isInputProblem(parsed) || parsed.problem === 'no-bytes') return []
+  const { problem, offset, token } = parsed
+  if (problem === 'unclosed') return [text.replace(/[\s\\]*$/, '') + token.slice(-1)]
+  const end = offset + token.length
+  return [text.slice(0, offset), text.slice(0, end).replace(/[^\n]/g, ' ') + text.slice(end)]
 }
 
 /** `found` is the reading that is shown, and `isChosen` whether the user chose its form or its part. */
@@ -43,13 +47,13 @@ export async function withTextSecrecy(
 ): Promise<InputResult> {
   let whole = isChosen ? await detect(text) : found
   const repaired = withoutIncompleteBytes(text)
-  const retry = async (other: string | undefined): Promise<InputResult | undefined> => {
-    if (other === undefined || other === text || isSecret(whole)) return undefined
+  const retry = async (other: string): Promise<InputResult | undefined> => {
+    if (other.trim() === '' || other === text || isSecret(whole)) return undefined
     const read = await detect(other)
     if (isSecret(read) || (read.hasSecrets && !whole.hasSecrets)) whole = read
     return read
   }
-  await retry(beforeProblem(repaired, (await retry(repaired)) ?? whole))
+  for (const other of listAroundProblem(repaired, (await retry(repaired)) ?? whole)) await retry(other)
   if (whole === found || !whole.hasSecrets) return found
   const isUnvetted = !isSecret(whole) && !isSecret(found)
   const { parsed } = found

@@ -186,6 +186,15 @@ test('a secret that is pasted into the box is hidden', async ({ page }) => {
   await expect(page.getByRole('main')).not.toContainText('hunter2')
 })
 
+test('an earlier keystroke does not reveal a pasted secret', async ({ page }) => {
+  await paste(page, FIXED)
+  await box(page).press('Enter')
+  await page.getByRole('heading', { level: 1 }).click()
+  await pressPaste(page, 'sasl.password=hunter2')
+  await expect(page.getByRole('button', { name: 'Show text' })).toBeVisible()
+  await expect(page.getByRole('main')).not.toContainText('hunter2')
+})
+
 test('a paste that hides the text can be undone and redone', async ({ page }) => {
   await paste(page, FIXED)
   await box(page).press('ControlOrMeta+a')
