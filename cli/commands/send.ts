@@ -112,17 +112,24 @@ async function startSending(args: Arguments, io: Io, reporter: Reporter): Promis
     reporter.note(message)
   }
   const progress = new ProgressLine(io)
-  const frames = sendAll(requests, options, { ...reporter, stopped: io.stopped }, fail)
+  const frames = sendAll(
+    requests,
+    { ...options, showSecrets: decoding.showSecrets },
+    { ...reporter, stopped: io.stopped },
+    fail,
+  )
   return { found, progress, frames: decodeFrames({ count, frames }, {}, progress, { ...decoding, onLimit: fail }) }
 }
 
 const label = (index: number, { length }: readonly unknown[]): string =>
   length > 1 ? `Request ${index + 1} of ${length}: ` : ''
 
+const MASKED_MESSAGE = 'The error message can repeat a masked value, so it is masked too. --show-secrets shows it.'
+
 /** Stops at the first failure, because later requests may depend on it. */
 async function* sendAll(
   requests: readonly InputRequest[],
-  options: SenderOptions,
+  { showSecrets, ...options }: SenderOptions & { readonly showSecrets: boolean },
   io: Reporter & Pick<Io, 'stopped'>,
   fail: (message: string) => void,
 ): AsyncGenerator<InputFrame> {
@@ -159,6 +166,7 @@ async function* sendAll(
       if (!response) continue
       for await (const frame of (await findFrames(response.bytes, { form: 'binary', spec: response.spec })).frames) {
         const marks = secrets.findEchoes(frame.layout).map(toMark)
+        if (marks.length > 0 && !showSecrets) io.note(MASKED_MESSAGE)
         yield { ...frame, request, ...(marks.length > 0 && { marks, hasSecrets: true }) }
       }
       if (hasWrongId === true) return

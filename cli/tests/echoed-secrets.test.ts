@@ -108,5 +108,6 @@ it('masks what a broker repeats of a request that was sent', async () => {
     { stopped: () => new Promise(() => undefined) },
   ).finally(broker.close)
   expect(out).toContain('INVALID_REQUEST')
+  expect(notes).toContain('so it is masked too. --show-secrets shows it.')
   expect(out + notes).not.toContain(PASSWORD)
 })
