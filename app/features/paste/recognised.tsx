@@ -16,7 +16,6 @@ import {
   isAnsweredByErrors,
   isInputProblem,
   listInputForms,
-  MASK,
   visibleText,
   type InputForm,
   type InputProblem,
@@ -24,6 +23,7 @@ import {
 } from '../../../codec/index.ts'
 import { Button } from '../../ui/button.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
+import { useView } from '../../ui/view-store.ts'
 import { usePaste, usePasteState } from './paste.ts'
 import { Choice } from './spec-choice.tsx'
 import { PASTE_FIELD } from './show-paste-box.ts'
@@ -213,7 +213,8 @@ interface SkippedProps {
   readonly move: (range: Range) => Range
 }
 
-export function Skipped({ found: { parsed, skippedLines = 0, hasSecrets }, move }: SkippedProps) {
+export function Skipped({ found: { parsed, skippedLines = 0 }, move }: SkippedProps) {
+  const secretsShown = useView((view) => view.secretsShown)
   const skipped = isInputProblem(parsed) ? [] : parsed.skipped
   if (skipped.length === 0) return null
   return (
@@ -224,7 +225,7 @@ export function Skipped({ found: { parsed, skippedLines = 0, hasSecrets }, move 
           <li key={`${start} ${why}`}>
             <button type="button" onClick={() => selectText(move({ start, end }))}>{`${line}:${column}`}</button>
             <span>{formatSkipReason(why)}</span>
-            <code>{hasSecrets ? MASK : visibleText(text.replace(/[ \t\r\n]+/g, ' '))}</code>
+            {secretsShown && <code>{visibleText(text.replace(/[ \t\r\n]+/g, ' '))}</code>}
           </li>
         ))}
         {skipped.length > MAX_LISTED_SKIPS && <li>{`and ${formatNumber(skipped.length - MAX_LISTED_SKIPS)} more`}</li>}
