@@ -18,6 +18,8 @@ import {
   times,
 } from '../../testdata/scene-steps.ts'
 
+const INVALID_TXN_STATE = 48
+
 const findingOf = (scene: Scene, code: string) => scene.summary().findings.find((one) => one.code === code)
 
 describe('a consumer that starts at one offset in each run', () => {
@@ -241,4 +243,19 @@ describe('an error code', () => {
       reject(ten, 32, `Timestamp ${timestamp} of message with offset 0 is out of range`).includes('milliseconds'),
     ).toBe(isBlamed)
   })
+})
+
+it.each([
+  ['the commit', true],
+  ['an abort', false],
+  ['the commit of a new epoch', false],
+])('takes %s for the repair of a refused commit: %s', (later, isRepair) => {
+  const scene = new Scene()
+  const link = scene.connect()
+  const end = { transactionalId: 'till', producerId: 7n, producerEpoch: 1, committed: true }
+  link.call(0, 'EndTxn v3', end, { errorCode: INVALID_TXN_STATE })
+  if (later.endsWith('epoch'))
+    link.call(10, 'InitProducerId v4', { transactionalId: 'till' }, { producerId: 7n, producerEpoch: 2 })
+  link.call(20, 'EndTxn v3', { ...end, committed: later !== 'an abort' })
+  expect(findingOf(scene, 'error-response')!.message.includes('a later request succeeded')).toBe(isRepair)
 })
