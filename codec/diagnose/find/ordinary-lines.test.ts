@@ -52,6 +52,42 @@ describe.each(['hex', 'hex with spaces', 'hex with colons', 'xxd', 'Go', 'Python
   })
 })
 
+describe.each(['hex', 'hex with spaces', 'Python bytes'])('a line of another program beside %s', (form) => {
+  const LINES = [
+    '12 added',
+    'bad feed',
+    '25 C',
+    'db; retrying',
+    'db, cache and queue are up',
+    'db "orders" opened',
+    'db #2 is up',
+    '10) tenth step',
+    'HRESULT: 0x00000000',
+    'a1b2c3d4e5f6: Pull complete',
+    'd41d8cd98f00b204e9800998ecf8427e  empty.txt',
+    '#1  0x0000000000401136 in main () at a.c:5',
+    'traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01',
+    'ETag: "33a64df551425fcc55e4d42a148795d9f25f89d4"',
+    "b'PONG' came back",
+  ]
+
+  it.each([1, 3])('changes none of %i exchanges', async (count) => {
+    const frames = Array.from({ length: count }, () => [REQUEST, RESPONSE]).flat()
+    const written = frames.map((hex) => WRITERS[form]!(hexDecode(hex)!))
+    for (const line of LINES)
+      for (const at of [0, 1, frames.length])
+        expect(await readHex(written.toSpliced(at, 0, line).join('\n')), `${line} at ${at}`).toEqual(frames)
+  })
+})
+
+it.each([
+  ['then came 15 03 03 00 02 02 50', '15030300020250'],
+  ['ciphertext bytes 9f86d081884c7d659a2feaa0', '9f86d081884c7d659a2feaa0'],
+])('keeps the bytes of %j beside whole frames', async (line, hex) => {
+  expect(await readHex(`${REQUEST}\n${RESPONSE}\n${line}`)).toEqual([REQUEST, RESPONSE, hex])
+  expect(await readHex(`${line}\n${REQUEST}\n${RESPONSE}`)).toEqual([hex, REQUEST, RESPONSE])
+})
+
 describe('lines that no size joins', () => {
   const BROKEN = '00 00 00 13 00 12 00 00 00 00 00 01 00 05 68 65 6c 6c 6f'
   const isGuess = async (text: string): Promise<boolean> => (await read(text)).some((one) => one.isTextGuessed)
@@ -75,6 +111,7 @@ describe('lines that no size joins', () => {
 
   it.each([
     ['a word below', `${PACKED}\ncafe`],
+    ['a number and its unit', `${PACKED}\n20 dB`],
     ['a word above', `decade\n${PACKED}`],
     ['an address', `0040 ${BROKEN}`],
     ['an explained field below', `${BROKEN}\n00 12  # the key`],

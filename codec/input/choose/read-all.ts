@@ -30,6 +30,7 @@ import {
 } from '../model/parsed-input.ts'
 import { isProven, MIN_FRAME_BYTES, resemblesFrame, ZERO_BYTES } from '../proof/proof.ts'
 import { isLabelledAsBytes } from '../proof/not-bytes.ts'
+import { hasSmallIntegers, isText, looksSerialised } from '../proof/looks-random.ts'
 import { isStructured, MAX_MIXED_LENGTH, MAX_PARTS } from './rank-readings.ts'
 import { alternativesTo, readBytes } from './read-bytes.ts'
 import { mergeOnce } from './repeats.ts'
@@ -54,8 +55,9 @@ export function readAll(source: SourceText, round = 0): ParsedInput | InputProbl
   const options = { isRest: round > 0 }
   const asPasted = readBytes(source, options)
   const masked = withoutMisreadSecrets(source, asPasted)
-  const bytes = masked ? readBytes(masked, options) : asPasted
-  if (isInputProblem(bytes) || bytes.chunks.length === 0) return bytes
+  const read = masked ? readBytes(masked, options) : asPasted
+  if (isInputProblem(read) || read.chunks.length === 0) return read
+  const bytes = withoutWordsOfSentences(source, read)
   // What is not proven may be another form, which this reader has misread.
   const isDivisible = bytes.chunks.length > 1 && bytes.chunks.length <= MAX_PARTS
   const certain = !isDivisible ? bytes : keepOnly(source, bytes, isCertain)
@@ -63,6 +65,44 @@ export function readAll(source: SourceText, round = 0): ParsedInput | InputProbl
   const rest = isPartlyCertain ? readRest(source, certain, round) : undefined
   const all = rest && itemsOf(rest).some(isCertain) ? mergeOnce(source, certain, rest) : withRest(source, bytes, round)
   return { alternatives: [], ...all }
+}
+
+/** Forms in which a sentence has its ids, hashes and quotations. */
+const FORMS_OF_WORDS = /^(?:hex-in-text|base64|base64url|quoted-string)$/
+/** Fewer bytes look serialised by chance. */
+const MIN_DATA_BYTES = 5
+
+/** Beside whole frames, a word of a sentence counts only if its label or its bytes speak for it. */
+function withoutWordsOfSentences(source: SourceText, reading: Reading): Reading {
+  const { form, chunks } = reading
+  if (!FORMS_OF_WORDS.test(form) || !chunks.some(isCertain)) return reading
+  const isMeant = (chunk: InputChunk, index: number): boolean => {
+    const { bytes } = chunk
+    const { start, end } = extentOf(chunk)
+    const hasEscapes = source.text.slice(start, end).includes('\\')
+    if (hasEscapes || !hasWordsAround(source, chunk) || isLabelledAsBytes(source.text, start)) return true
+    const isData = bytes.length >= MIN_DATA_BYTES && (looksSerialised(bytes) || hasSmallIntegers(bytes))
+    const mayBeValue = isText(bytes) || (isData && !isInt64(source, chunk))
+    const neighbours = chunks.slice(Math.max(0, index - MAX_PARTS), index + MAX_PARTS)
+    return mayBeValue || mayBeFrame(source, chunk, form, neighbours.toSpliced(Math.min(index, MAX_PARTS), 1))
+  }
+  const words = new Set<Item>(chunks.filter((chunk, index) => !isCertain(chunk) && !isMeant(chunk, index)))
+  return words.size === 0 ? reading : keepOnly(source, reading, (item) => !words.has(item))
+}
+
+const NEAR_LENGTH = 80
+
+function hasWordsAround(source: SourceText, chunk: InputChunk): boolean {
+  const { start, end } = extentOf(chunk)
+  const before = source.text.slice(Math.max(source.lineStart(source.lineAt(start)), start - NEAR_LENGTH), start)
+  const after = source.text.slice(end, Math.min(source.lineEnd(source.lineAt(end)), end + NEAR_LENGTH))
+  return /\p{L}{2}/u.test(`${before} ${after}`)
+}
+
+/** Eight bytes in one word of hex, as an address or a register is printed. */
+function isInt64({ text }: SourceText, chunk: InputChunk): boolean {
+  const { start, end } = extentOf(chunk)
+  return chunk.bytes.length === 8 && /^(?:0x)?[\da-f]{16}$/i.test(text.slice(start, end))
 }
 
 /** What the earlier sections of a long text were. */
@@ -179,7 +219,8 @@ export function mayBeFrame(
   if (bytes.length < MIN_FRAME_BYTES || bytes.every((byte) => byte === 0)) return false
   if (chunks.some((other) => isAttemptAt(other.bytes, bytes))) return true
   const { start } = extentOf(chunk)
-  const isInSentence = /\w\s+\w/.test(source.text.slice(source.lineStart(source.lineAt(start)), start).slice(-80))
+  const before = source.text.slice(source.lineStart(source.lineAt(start)), start).slice(-NEAR_LENGTH)
+  const isInSentence = /\w\s+\w/.test(before) || (isInt64(source, chunk) && hasWordsAround(source, chunk))
   const startsLikeSize = bytes[0] === 0 && bytes[1] === 0
   return (
     (DUMP_FORMS.includes(form) && bytes.length >= 2 * MIN_FRAME_BYTES) ||

@@ -15,6 +15,7 @@ import { LIST_FORMS } from '../literals/number-lists.ts'
 import { findUnreadMessages } from '../logs/unread-messages.ts'
 import { withPayloads } from '../packets/strip.ts'
 import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from '../model/parsed-input.ts'
+import { withPlainSentences } from '../plain/sentences.ts'
 import { isProven } from '../proof/proof.ts'
 import { noBytesIn } from '../prose/no-bytes.ts'
 import { challenge, chooseReading, isSettled, isWhollyProven } from './rank-readings.ts'
@@ -49,9 +50,18 @@ export function readBytes(pasted: SourceText, options: ByteOptions): Parsed {
   return isInputProblem(found) ? found : withGuesses(pasted, found)
 }
 
+const HEX_FORMS: readonly (InputForm | undefined)[] = ['hex', 'hex-list', 'hex-in-text']
+
+const isDoubtfulHex = (found: Parsed): boolean =>
+  HEX_FORMS.includes(found.form) && (isInputProblem(found) || !isWhollyProven(found))
+
 /** Where the number of a sentence was read or was in the way, the text is read again with words in place of its numbers. */
 function parseAmongSentences(source: SourceText, options: ByteOptions): Parsed {
   const asPasted = parseLabelled(source, options)
+  const plain = options.form === undefined && isDoubtfulHex(asPasted) ? withPlainSentences(source) : undefined
+  const frames = plain && readChanged(source, plain, (text) => parseLabelled(text, options))
+  // In another form, the letters could have become bytes.
+  if (frames && !isInputProblem(frames) && HEX_FORMS.includes(frames.form)) return frames
   const mayHaveWords = isInputProblem(asPasted) || asPasted.form !== 'hex' || asPasted.skipped.length > 0
   const numbers = mayHaveWords ? findSentenceNumbers(source) : []
   const unread = isInputProblem(asPasted) ? [] : subtract(numbers, asPasted.chunks.map(extentOf).sort(byStart))

@@ -164,15 +164,17 @@ function* wordsInLines(source: SourceText): Generator<TextChange> {
   }
 }
 
-const MORE_GROUPS = /^(?:(?: +|:)(?:[\da-f]{2})+\b){2}/i
+const MORE_GROUPS = /^(?: +|:)(?:[\da-f]{2})+\b(?:(?: +|:)(?:[\da-f]{2})+\b|\s*$)/i
 /** A number or a letter that labels other bytes on its line, or the marker of their claim. */
 const LABEL_OF_BYTES = /^(?:[1-9]\d{0,6}|[A-Z])[^\w\n"'`=].{0,50}(?:0000|00 00|AAA|x00|0,? 0|\ufffc)/
+const BYTES_LITERAL = /^b["']\\/
 const ZERO_START = /^\s*(?:00|0[xb]0|AA|\[0|0[, ])/
 
 /** Whether the first word of a line labels or begins bytes of their own. `isHex` is of the word above it. */
 function startsOtherBytes(text: string, from: number, to: number, isHex: boolean): boolean {
   const head = text.slice(from, from + 80)
-  return LABEL_OF_BYTES.test(head) || (HEX_FRAME.test(head) && (!isHex || isProvenWord(text, from, to, true)))
+  if (LABEL_OF_BYTES.test(head) || BYTES_LITERAL.test(head)) return true
+  return HEX_FRAME.test(head) && (!isHex || isProvenWord(text, from, to, true))
 }
 
 /** Whether a line of base64 is a frame by its size, and does not complete the word from `start` on. */

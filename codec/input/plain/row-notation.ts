@@ -21,9 +21,13 @@ const MIN_EVEN_GROUPS = 4
 const hasEvenGroups = ({ groups, minWidth, maxWidth }: Row): boolean =>
   groups >= MIN_EVEN_GROUPS && minWidth === maxWidth
 
+/** Those of an int64. */
+const MAX_FIELD_DIGITS = 16
+
 /** A short last row can be a single group, or a part of one. */
 function areAlike(above: Row, row: Row): boolean {
   if (above.groups > 1 && row.groups > 1 && above.separator !== row.separator) return false
+  if (above.groups === 1 && above.maxWidth > MAX_FIELD_DIGITS && row.groups > 1) return false
   if (hasEvenGroups(above)) return row.maxWidth <= above.maxWidth
   if (hasEvenGroups(row)) return above.maxWidth <= row.maxWidth
   return (above.separator ?? '') === (row.separator ?? '') || row.maxWidth === above.maxWidth

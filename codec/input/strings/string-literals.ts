@@ -5,7 +5,7 @@ import { chunkOf, guessFields, joinLiterals, type Literal, splitWhere } from '..
 import { ByteSink, type FormReader, problemAt, Skips } from '../model/form-reader.ts'
 import { isWordPart, type SourceText } from '../model/source-text.ts'
 import { isProven, PROOF, proofOf } from '../proof/proof.ts'
-import { repeatsCorrelationId } from '../proof/whole-frames.ts'
+import { areFrames, repeatsCorrelationId } from '../proof/whole-frames.ts'
 import { type EscapeMode, isEscapedBytes, REPLACEMENT_IN_TEXT } from './escapes.ts'
 import { matchAt } from './literal.ts'
 import { type QuotedExtent, quotedExtent, readInner } from './read-quoted.ts'
@@ -31,7 +31,7 @@ export const readStringLiterals: FormReader = (source, forced) => {
   if (forced === undefined && !NUMERIC_ESCAPE.test(text) && !/\b[bB]['"]/.test(text)) return undefined
   const all = forced === undefined ? withoutHexFrames(text, literalsOf(text)) : literalsOf(text)
   const chosen = all.filter((literal) => isOfBytes(text, literal))
-  const joined = chosen.length > 0 ? withNeighbours(text, all, chosen) : forced === undefined ? [] : all
+  const joined = chosen.length > 0 ? withNeighbours(source, all, chosen) : forced === undefined ? [] : all
   const [first] = joined
   if (!first) {
     if (forced === undefined) return undefined
@@ -43,7 +43,9 @@ export const readStringLiterals: FormReader = (source, forced) => {
   // A plain string among several of bytes can be a field too, such as the client id.
   const strings = joined.length > 1 ? all : joined
   const isApart = (last: QuotedLiteral, next: QuotedLiteral): boolean =>
-    wanted.has(last) !== wanted.has(next) || !isConcatenation(text.slice(endOf(text, last), next.start))
+    wanted.has(last) !== wanted.has(next) ||
+    !isConcatenation(text.slice(endOf(text, last), next.start)) ||
+    isBesideFrame(source, last, next)
   for (const chain of splitWhere(strings, isApart)) {
     const isDoubtful = !wanted.has(chain[0]!)
     const sink = readChain(source, chain, mode, form)
@@ -63,17 +65,18 @@ export const readStringLiterals: FormReader = (source, forced) => {
   return { form, chunks, skipped: skipCodeAround(source, used) }
 }
 
+const isPlainText = (text: string, { innerStart, innerEnd }: QuotedLiteral): boolean =>
+  !text.slice(innerStart, innerEnd).includes('\\')
+
 const EXPRESSION_END = /\s*[);,]/y
 
 /** Whether only line breaks join the strings, and one at either end has no escape. That can be a statement of its own. */
 function mayBeStatements(text: string, { chain }: StringChain): boolean {
   const [first, last] = [chain[0]!, chain.at(-1)!]
   if (first === last || matchAt(EXPRESSION_END, text, last.end)) return false
-  const isPlainText = ({ innerStart, innerEnd }: QuotedLiteral): boolean =>
-    !text.slice(innerStart, innerEnd).includes('\\')
   const startsLine = ({ start }: QuotedLiteral, i: number): boolean =>
     /^[ \t\r]*\n\s*$/.test(text.slice(chain[i]!.end, start))
-  return (isPlainText(first) || isPlainText(last)) && chain.slice(1).every(startsLine)
+  return (isPlainText(text, first) || isPlainText(text, last)) && chain.slice(1).every(startsLine)
 }
 
 /** Strings that are concatenated. */
@@ -218,7 +221,7 @@ function withoutHexFrames(text: string, literals: readonly QuotedLiteral[]): Quo
 
 /** The chosen literals, and those beside them with only an operator or a comment between. */
 function withNeighbours(
-  text: string,
+  source: SourceText,
   all: readonly QuotedLiteral[],
   chosen: readonly QuotedLiteral[],
 ): QuotedLiteral[] {
@@ -226,11 +229,22 @@ function withNeighbours(
   const join = (literal: QuotedLiteral | undefined, neighbour: QuotedLiteral | undefined): void => {
     if (!literal || !neighbour || included.has(literal) || !included.has(neighbour)) return
     const [left, right] = literal.start < neighbour.start ? [literal, neighbour] : [neighbour, literal]
-    if (isConcatenation(text.slice(left.end, right.start))) included.add(literal)
+    if (isConcatenation(source.text.slice(left.end, right.start)) && !isBesideFrame(source, left, right))
+      included.add(literal)
   }
   for (let i = 1; i < all.length; i++) join(all[i], all[i - 1])
   for (let i = all.length - 2; i >= 0; i--) join(all[i], all[i + 1])
   return all.filter((literal) => included.has(literal))
+}
+
+/** Whether one string is a whole frame, and the other has no escape and is on another line, without an operator. */
+function isBesideFrame(source: SourceText, above: QuotedLiteral, below: QuotedLiteral): boolean {
+  const { text } = source
+  const isPlain = (literal: QuotedLiteral): boolean => isPlainText(text, literal)
+  const other = isPlain(below) ? above : isPlain(above) ? below : undefined
+  if (!other || !/^[^+.&\\]*\n[^+.&\\]*$/.test(text.slice(above.end, below.start))) return false
+  const sink = readChain(source, [other], 'utf8', 'quoted-string')
+  return !('problem' in sink) && areFrames(sink.view())
 }
 
 export function isConcatenation(between: string): boolean {
