@@ -129,3 +129,10 @@ it('comments do not hide a typing error', () => {
     line: 2,
   })
 })
+
+it('takes no frame from a comment behind the closing brace', () => {
+  const input = parseInput(
+    'frame := []byte{\n  0x00, 0x00, 0x00, 0x04, 0x00, 0x00, 0x00, 0x07\n} // ,0 AAAAEAASAAAAAAAB',
+  )
+  expect(input).toMatchObject({ chunks: [{ bytes: Uint8Array.of(0, 0, 0, 4, 0, 0, 0, 7) }] })
+})
