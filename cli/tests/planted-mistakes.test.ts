@@ -2,7 +2,15 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { ConversationNotes } from '../../codec/analysis/notes.ts'
 import { concat } from '../../codec/bytes/byte-arrays.ts'
-import { encodeFrame, hexEncode, spliced, utf8Encode } from '../../codec/index.ts'
+import {
+  encodeFrame,
+  encodeRecords,
+  getApi,
+  hexEncode,
+  spliced,
+  type StructValue,
+  utf8Encode,
+} from '../../codec/index.ts'
 import { readPackets } from '../../codec/testdata/cut-captures.ts'
 import { pcapFile } from '../../codec/testdata/traffic/files.ts'
 import { exchanges, readSteps, scripted, type Step, toPackets } from '../../codec/testdata/traffic/scripted.ts'
@@ -116,6 +124,77 @@ it.each([1, 2, 3])('names a size that is %i too large, and keeps the next respon
   const capture = captureOf([1, 2].flatMap((id) => exchange(id, (bytes) => withSize(bytes, bytes.length - 4 + count))))
   const cause = expect.stringContaining(`is ${39 + count}, but`) as string
   expect(await listFindings(capture)).toMatchObject([{ code: 'malformed-frame', count: 2, message: cause }])
+})
+
+const withoutSize = (bytes: Uint8Array) => bytes.subarray(4)
+
+it.each([1, 3, 500])('names a missing size in %i responses, also after saving', async (count) => {
+  const capture = captureOf(Array.from({ length: count }, (_, i) => exchange(i + 1, withoutSize, 0)).flat())
+  const saved = ['jsonl', 'pcapng'].map(async (format) => (await runWith(['frames', '-f', format], capture)).bytes)
+  const cause = expect.stringContaining('Cause: The size is missing') as string
+  for (const input of [capture, ...(await Promise.all(saved))])
+    expect(await listFindings(input)).toMatchObject([{ code: 'malformed-frame', count, message: cause }])
+})
+
+const SECRET = 'correct-horse-battery'
+const ALTERATION = { resources: [{ resourceType: 4, configs: [{ name: 'ssl.key.password', value: SECRET }] }] }
+const CONNECTOR = { key: utf8Encode('connector-db'), value: utf8Encode(`{"properties":{"password":"${SECRET}"}}`) }
+
+it.each<[string, number, () => Promise<StructValue> | StructValue]>([
+  ['DescribeConfigs', 1, () => ({ results: [{ configs: [{ name: 'ssl.key.password', value: SECRET }] }] })],
+  [
+    'DescribeConfigs',
+    1,
+    () => ({ results: [{ resourceType: 4, configs: [{ name: 'x', value: SECRET, isSensitive: true }] }] }),
+  ],
+  ['AlterConfigs', 0, () => ({ responses: [{ errorCode: 40, errorMessage: `Bad: ${SECRET}`, resourceType: 4 }] })],
+  ['CreateDelegationToken', 1, () => ({ hmac: utf8Encode(SECRET) })],
+  [
+    'Fetch',
+    4,
+    async () => {
+      const records = await encodeRecords([{ magic: 2, records: [CONNECTOR] }])
+      return { responses: [{ topic: 'configs', partitions: [{ records }] }] }
+    },
+  ],
+])('masks the secret in a %s response without a size', async (api, version, createBody) => {
+  const exchange = { apiKey: getApi(api)!.apiKey, version, header: { correlationId: 7 } }
+  const capture = captureOf([
+    ['client', encodeFrame({ ...exchange, side: 'request', body: api === 'AlterConfigs' ? ALTERATION : {} })],
+    ['broker', withoutSize(encodeFrame({ ...exchange, side: 'response', body: await createBody() }))],
+  ])
+  const hasSecret = async (...args: string[]) => {
+    const { bytes } = await runWith(args, capture)
+    return [SECRET, hexEncode(utf8Encode(SECRET))].some((form) => Buffer.from(bytes).includes(form.slice(0, 8)))
+  }
+  expect(await hasSecret('frames', '-f', 'raw', '--show-secrets')).toBe(true)
+  for (const args of [...['jsonl', 'pcapng', 'raw'].map((format) => ['frames', '-f', format]), ['decode'], ['records']])
+    expect(await hasSecret(...args), args.join(' ')).toBe(false)
+})
+
+it('finds no mistake in a response whose size is its correlation id', async () => {
+  expect(await listFindings(captureOf(exchange(metadata('response', 0, 0).length - 4, (bytes) => bytes, 0)))).toEqual(
+    [],
+  )
+})
+
+it('infers no seek from a Fetch response that is malformed', async () => {
+  const record = { key: null, value: utf8Encode('a') }
+  const batches = await Promise.all(
+    [0n, 1n, 2n].map((baseOffset) => encodeRecords([{ magic: 2, baseOffset, records: [record] }])),
+  )
+  const steps = batches.flatMap((records, correlationId): Step[] => {
+    const exchange = { apiKey: 1, version: 4, header: { correlationId } }
+    const fetchOffset = BigInt(correlationId)
+    const topics = [{ topic: 'orders', partitions: [{ partition: 0, fetchOffset }] }]
+    const responses = [{ topic: 'orders', partitions: [{ partitionIndex: 0, highWatermark: 3n, records }] }]
+    const response = encodeFrame({ ...exchange, side: 'response', body: { responses } })
+    return [
+      ['client', encodeFrame({ ...exchange, side: 'request', body: { replicaId: -1, topics } })],
+      ['broker', withSize(concat([response, Uint8Array.of(0)]))],
+    ]
+  })
+  expect((await listFindings(captureOf(steps))).map(({ code }) => code)).toEqual(['malformed-frame'])
 })
 
 describe('a size that is too small', () => {

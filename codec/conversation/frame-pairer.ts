@@ -72,6 +72,14 @@ export class FramePairer {
     return isTooSmall ? messageEnd - start : size
   }
 
+  /** Whether the rest of a segment is exactly a response without its size, and no response with one. */
+  isUnsizedResponse(data: Uint8Array, start: number, end: number): boolean {
+    const request = end - start >= RESPONSE_HEAD ? this.#pending.peek(int32At(data, start)) : undefined
+    if (request === undefined || this.#isBoundary(data, start, end, true)) return false
+    const spec = { side: 'response', apiKey: this.#list.apiKey(request), version: this.#list.version(request) } as const
+    return findMessageEnd(data.subarray(0, end), start, end - start, spec) === end
+  }
+
   #isBoundary(data: Uint8Array, at: number, end: number, isResponse: boolean): boolean {
     if (end - at < RESPONSE_HEAD) return at === end
     const second = int32At(data, at + SIZE_LENGTH)

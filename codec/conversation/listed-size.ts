@@ -24,6 +24,10 @@ export function judgeListedSize(
   return found
 }
 
+/** A log or a paste can leave out a frame's size, but a connection's bytes cannot. */
+export const wasSentSo = (list: FrameList, index: number): boolean =>
+  list.connections[list.connection(index)]!.isWhole === true
+
 /** For a message whose size is missing, or is not that of its bytes. With a guessed API, neither proves anything. */
 export function isMalformedWithOddSize(
   list: FrameList,
@@ -34,5 +38,6 @@ export function isMalformedWithOddSize(
 ): boolean {
   const unfinished = judgeListedSize(list, index, bytes, gaps)
   if (unfinished !== undefined) return unfinished !== 'truncated'
-  return !list.guessed.has(index) && (hasBrokenFields || !lacksSize(list, index, bytes))
+  const mayOmitSize = lacksSize(list, index, bytes) && !wasSentSo(list, index)
+  return !list.guessed.has(index) && (hasBrokenFields || !mayOmitSize)
 }

@@ -19,6 +19,7 @@ import { overlaps } from '../layout/secrets.ts'
 import type { FrameList } from './frame-list.ts'
 import { findFrameSecrets, maskFrame } from './frame-secrets.ts'
 import { SIZE_LENGTH } from './frame-start.ts'
+import { wasSentSo } from './listed-size.ts'
 import { lacksSize, specOf } from './listed-spec.ts'
 import { SampledRequests } from './sampled-requests.ts'
 
@@ -145,7 +146,9 @@ export class MalformedFrames {
 
   #specOf(index: number, bytes: Uint8Array): FrameSpec {
     const spec = specOf(this.list, index, bytes)
-    return lacksSize(this.list, index, bytes) ? { ...spec, format: 'header+body' } : spec
+    return lacksSize(this.list, index, bytes) && !wasSentSo(this.list, index)
+      ? { ...spec, format: 'header+body' }
+      : spec
   }
 }
 
