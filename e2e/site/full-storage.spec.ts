@@ -30,7 +30,17 @@ async function setQuota(page: Page, quotaSize: number): Promise<void> {
   await session.send('Storage.overrideQuotaForOrigin', { origin: new URL(page.url()).origin, quotaSize })
 }
 
-freshTest(
+/** Without a profile on disk, Chromium counts a file twice against the quota once its memory of the room has faded. */
+const profileTest = freshTest.extend({
+  async context({ playwright, launchOptions, baseURL, serviceWorkers, viewport }, use) {
+    const options = { ...launchOptions, baseURL, serviceWorkers, viewport }
+    const context = await playwright.chromium.launchPersistentContext('', options)
+    await use(context)
+    await context.close()
+  },
+})
+
+profileTest(
   'a file that cannot fit deletes nothing, one that can evicts a copy, and edits never expire',
   async ({ page }) => {
     const pastes = [/^Pasted bytes/, /^Pasted bytes/]
@@ -40,16 +50,17 @@ freshTest(
     await expectStored(page, [/0000001300000001000002/])
     await paste(page, REPAIRED)
     await expectStored(page, pastes)
+    // `expectStored` would read the file, and Chromium then keeps its room.
+    const measureUsage = () => page.evaluate(async () => (await navigator.storage.estimate()).usage ?? NaN)
+    const listed = page.getByRole('region', { name: 'Recent documents' }).getByRole('link')
     await openSegment(page, 1_900_000)
-    await expectStored(page, [/^0+\.log/, ...pastes])
+    await expect.poll(measureUsage).toBeGreaterThan(1_900_000)
     await openSegment(page, 6_000_000)
     await expect(page.getByText('Not stored: this browser’s storage has no room for it.')).toBeVisible()
-    await expectStored(page, [/^0+\.log/, ...pastes])
+    await page.goto('')
+    await expect(listed).toHaveText([/^0+\.log.*1,900,/, ...pastes])
     await openSegment(page, 1_500_000)
-    const listed = page.getByRole('region', { name: 'Recent documents' }).getByRole('link')
-    await expect
-      .poll(async () => (await page.evaluate(() => navigator.storage.estimate())).usage)
-      .toBeLessThan(1_900_000)
+    await expect.poll(measureUsage).toBeLessThan(1_900_000)
     await expectStored(page, [/^0+\.log/, ...pastes])
     await page.clock.setSystemTime(Date.now() + 90 * DAY_MS)
     await page.goto('')
