@@ -69,6 +69,10 @@ describe.each(['hex', 'hex with spaces', 'Python bytes'])('a line of another pro
     'traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01',
     'ETag: "33a64df551425fcc55e4d42a148795d9f25f89d4"',
     "b'PONG' came back",
+    "KeyError: b'id'",
+    "got b'ok'",
+    "unknown member b'member-1-abcdef' in group b'billing'",
+    "redis GET b'cache:user:42' took 3 ms",
   ]
 
   it.each([1, 3])('changes none of %i exchanges', async (count) => {

@@ -29,7 +29,7 @@ import {
   type ParsedInput,
 } from '../model/parsed-input.ts'
 import { isProven, MIN_FRAME_BYTES, resemblesFrame, ZERO_BYTES } from '../proof/proof.ts'
-import { isLabelledAsBytes } from '../proof/not-bytes.ts'
+import { isLabelledAsBytes, isLabelledAsValue } from '../proof/not-bytes.ts'
 import { hasSmallIntegers, isText, looksSerialised } from '../proof/looks-random.ts'
 import { isStructured, MAX_MIXED_LENGTH, MAX_PARTS } from './rank-readings.ts'
 import { alternativesTo, readBytes } from './read-bytes.ts'
@@ -80,7 +80,10 @@ function withoutWordsOfSentences(source: SourceText, reading: Reading): Reading 
     const { bytes } = chunk
     const { start, end } = extentOf(chunk)
     const hasEscapes = source.text.slice(start, end).includes('\\')
-    if (hasEscapes || !hasWordsAround(source, chunk) || isLabelledAsBytes(source.text, start)) return true
+    if (hasEscapes || !hasWordsAround(source, chunk)) return true
+    // Python prints any name as bytes.
+    if (form === 'quoted-string') return isLabelledAsValue(source.text, start) || isLoggedValue(source, chunk, form)
+    if (isLabelledAsBytes(source.text, start)) return true
     const isData = bytes.length >= MIN_DATA_BYTES && (looksSerialised(bytes) || hasSmallIntegers(bytes))
     const mayBeValue = isText(bytes) || (isData && !isInt64(source, chunk))
     const neighbours = chunks.slice(Math.max(0, index - MAX_PARTS), index + MAX_PARTS)
