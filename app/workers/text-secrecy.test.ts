@@ -45,7 +45,7 @@ const DUMPS: typeof IN_LINE = {
   hexdump: (bytes) => toRows(bytes, (row) => `  ${toPairs(row).join(' ')}`),
 }
 
-const LINES = ['%', `%\nsend ${HELLO}`]
+const LINES = ['%', `%\nsend ${HELLO}`, `%\n${HELLO}`, `${HELLO}\n%`]
 const WORDS = ['send %... (truncated)', 'frame: % more words']
 
 const ignoreStep = (): void => undefined

@@ -29,13 +29,25 @@ function withoutIncompleteBytes(text: string): string {
 
 const isSecret = ({ hasSecrets, isUnvetted }: InputResult): boolean => hasSecrets && isUnvetted !== true
 
+const toSpaces = (text: string): string => text.replace(/[^\n]/g, ' ')
+
 /** The texts before and after a problem, or the text with the quote that a cut has taken. All offsets stay. */
 function listAroundProblem(text: string, { parsed }: InputResult): string[] {
   if (!isInputProblem(parsed) || parsed.problem === 'no-bytes') return []
   const { problem, offset, token } = parsed
   if (problem === 'unclosed') return [text.replace(/[\s\\]*$/, '') + token.slice(-1)]
   const end = offset + token.length
-  return [text.slice(0, offset), text.slice(0, end).replace(/[^\n]/g, ' ') + text.slice(end)]
+  return [text.slice(0, offset), toSpaces(text.slice(0, end)) + text.slice(end)]
+}
+
+/** The start of a frame in a list. One that lacks its closing bracket can be taken for the label of the next line. */
+const LISTED_ZEROS = /0x00\W+0x00/
+
+/** The first skipped text with such a list, alone. All offsets stay. */
+function listUnreadBytes(text: string, { parsed }: InputResult): string[] {
+  const skipped = isInputProblem(parsed) ? [] : parsed.skipped
+  const list = skipped.find(({ start, end }) => LISTED_ZEROS.test(text.slice(start, end)))
+  return list ? [toSpaces(text.slice(0, list.start)) + text.slice(list.start, list.end)] : []
 }
 
 /** `found` is the reading that is shown, and `isChosen` whether the user chose its form or its part. */
@@ -53,7 +65,8 @@ export async function withTextSecrecy(
     if (isSecret(read) || (read.hasSecrets && !whole.hasSecrets)) whole = read
     return read
   }
-  for (const other of listAroundProblem(repaired, (await retry(repaired)) ?? whole)) await retry(other)
+  const first = (await retry(repaired)) ?? whole
+  for (const other of [...listAroundProblem(repaired, first), ...listUnreadBytes(repaired, first)]) await retry(other)
   if (whole === found || !whole.hasSecrets) return found
   const isUnvetted = !isSecret(whole) && !isSecret(found)
   const { parsed } = found
