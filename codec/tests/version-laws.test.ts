@@ -5,11 +5,13 @@ import { describe, expect, test } from 'vitest'
 import { rewriteRequest } from '../diagnose/rewrite/rewrite-request.ts'
 import { rewriteResponse } from '../diagnose/rewrite/rewrite-response.ts'
 import { keyFieldsOf } from '../edit/element-keys.ts'
+import { magicOf } from '../edit/samples.ts'
 import { isArrayValue, isStructValue, listFields } from '../edit/versions/carry-over.ts'
 import type { VersionChange } from '../edit/versions/change-version.ts'
 import { structsOf, type Subject } from '../edit/versions/convert-values.ts'
 import { readValues, type VersionedFrame } from '../edit/versions/edit-history.ts'
-import { applyEdit, changeVersion, convertExactly, getApi, listApis, sameBytes, SIDES } from '../index.ts'
+import { applyEdit, changeVersion, convertExactly, getApi, listApis, sameBytes, SIDES, utf8Encode } from '../index.ts'
+import { encodeBatch } from '../records/encode.ts'
 import type { ResolvedStruct, StructValue, Value } from '../schema/types.ts'
 import { example, layOut, listVersions } from '../testdata/example-messages.ts'
 import { type Leaf, listLeaves, Numbering } from '../testdata/numbered-values.ts'
@@ -213,6 +215,35 @@ describe.each([
         checkStep(walk, change, label)
         for (let edits = draw(3); edits > 0; edits--) walk.edit()
       }
+    }))
+
+  test('law 2 for records: a header that does not arrive is named', () =>
+    checkAll(numRuns, (subject, draw) => {
+      const message = subject.api[subject.side]
+      const versions = listVersions(subject.api)
+      const [older, newer] = [0, 2].map((magic) => versions.filter((one) => magicOf(message, one) === magic))
+      if (older!.length === 0) return
+      const [from, low, to] = [pick(newer!, draw), pick(older!, draw), pick(newer!, draw)]
+      const listHolders = (body: StructValue, version: number): Place[] =>
+        listStructs({ struct: structsOf(subject, version).body, value: body as Place['value'] }).filter(
+          ({ value }) => 'records' in value,
+        )
+      const body = new Numbering().struct(structsOf(subject, from).body, count)
+      const holders = listHolders(body, from)
+      const record = { key: null, value: utf8Encode('value'), headers: [{ key: 'own-header', value: null }] }
+      for (const { value } of holders) value.records = encodeBatch({ records: [record] })
+      const down = step(subject, encode(subject, from, body), low)
+      expect(down.dropped).toContain('record headers')
+
+      const edited = readValues(subject, down).body
+      const { struct, value } = pick(listHolders(edited, low), draw)
+      const field = pick([struct.fields[0]!, struct.fields[1]!, struct.fields.at(-1)!], draw)
+      value[field.key] = field.key === 'records' ? encodeBatch({ magic: 0, records: [{ key: null, value: null }] }) : 7
+      const up = step(subject, encode(subject, low, edited), to, down)
+      const arrived = Buffer.from(up.bytes).toString('latin1').split('own-header').length - 1
+      expect(up.givenUp!.includes('record headers'), `${message} ${from} to ${low} to ${to}, ${field.name}`).toBe(
+        arrived < holders.length,
+      )
     }))
 
   test('law 5: all callers that accept a frame give the same bytes', () =>
