@@ -74,6 +74,19 @@ describe('a producer of many small batches', () => {
   })
 })
 
+it('judges the keys of a hot partition only by the produced records', async () => {
+  const scene = new Scene()
+  const link = scene.connect()
+  const partitions = times(3).map((partitionIndex) => ({ partitionIndex, leaderId: 1 }))
+  link.call(0, 'Metadata v9', ALL_TOPICS, { ...metadata(1), topics: [{ name: 'a', partitions }] })
+  const older = await encodeRecords([{ records: times(10).map(() => ({ key: Uint8Array.of(1), value: null })) }])
+  fetch(scene.connect('reader'), 1, 0, 10, { records: older })
+  link.call(10, 'Produce v9', produce(await batchOf(200)), produced(10))
+  expect(scene.summary().findings).toMatchObject([
+    { code: 'hot-partition', advice: '', message: expect.stringContaining('no keys') as string },
+  ])
+})
+
 describe('reading again', () => {
   it.each([
     [2, []],

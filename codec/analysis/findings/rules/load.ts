@@ -252,7 +252,8 @@ interface Skew {
 export const hotPartition: FindingRule = ({ model }) => {
   const samples = new WeakMap<Partition, KeySample>()
   return {
-    batch({ index, facts }, { set, records }) {
+    batch({ apiKey, index, facts }, { set, records }) {
+      if (apiKey !== API.Produce) return
       const partition = model.partitions.of(set)
       const sample = samples.get(partition) ?? { batches: 0, keyed: 0, candidate: 0, votes: 0, examples: [] }
       if (sample.batches === MAX_SAMPLED_BATCHES || sample.keyed >= MAX_SAMPLED_KEYS) return
