@@ -116,6 +116,16 @@ describe('a produced record', () => {
     expect(outcomes).toEqual(['unknown', 'aborted'])
   })
 
+  it('is decided in the second cluster although its brokers are listed by name', async () => {
+    const outcomes = await outcomesOf((west, scene) => {
+      scene.connect('other', 9).call(0, 'Metadata v12', {}, { clusterId: 'east' })
+      west.call(0, 'Metadata v12', {}, { clusterId: 'west', brokers: [{ nodeId: 2, host: 'west-2', port: 9092 }] })
+      write(west)
+      endTxn(scene.connect('shop', 2), false)
+    })
+    expect(outcomes).toEqual(['aborted'])
+  })
+
   it('is not decided by a later EndTxn if a filter has left out its own', async () => {
     const scene = new Scene()
     const link = scene.connect()

@@ -149,7 +149,8 @@ export class Logs {
   }
 
   #keyOf(producerId: Long): string {
-    return `${this.partitions.cluster} ${producerId}`
+    const { clusters } = this.partitions
+    return `${clusters.of(clusters.connection)} ${producerId}`
   }
 
   #hasTransactions(bytes: Uint8Array, { start, end }: PartitionRow): boolean {

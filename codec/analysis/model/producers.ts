@@ -1,7 +1,7 @@
 /** Idempotent producers: their epochs, and for each partition the sequences sent and acknowledged (KIP-98). */
 import { type Long, toLong } from '../../bytes/numbers.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
-import { setBounded } from '../../conversation/bounded-collections.ts'
+import { ClusterMap, type Clusters } from '../facts/clusters.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
 import { Observed } from './observed.ts'
 import type { Partition } from './partitions.ts'
@@ -34,7 +34,11 @@ export class Producer {
 }
 
 export class Producers {
-  readonly all = new Map<Long, Producer>()
+  readonly all: ClusterMap<Long, Producer>
+
+  constructor(clusters: Clusters) {
+    this.all = new ClusterMap(clusters)
+  }
 
   /** The response to InitProducerId or EndTxn. */
   takeEpoch(frame: SeenFrame): Producer | undefined {
@@ -87,8 +91,7 @@ export class Producers {
     epochField: string,
     row?: Write,
   ): Producer {
-    let producer = this.all.get(id)
-    if (!producer) setBounded(this.all, id, (producer = new Producer()))
+    const producer = this.all.use(id, () => new Producer())
     producer.id.set(id, frame, idField, row)
     producer.transactionalId ??= frame.asked?.facts.groups[0]
     if (epoch <= (producer.epoch.value ?? -1)) return producer

@@ -1,9 +1,10 @@
 /** Rebalances of groups: from the first JoinGroup to the last SyncGroup, or the heartbeats that change assignments (KIP-848). */
 import { API } from '../../catalog/api-keys.ts'
+import { ClusterMap, type Clusters } from '../facts/clusters.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { bodyOf, type GroupHeartbeat } from '../../conversation/message-body.ts'
-import { setBounded, ShortLivedMap } from '../../conversation/bounded-collections.ts'
+import { ShortLivedMap } from '../../conversation/bounded-collections.ts'
 import { traitsOf } from '../api-traits.ts'
 
 export interface Rebalance {
@@ -49,13 +50,14 @@ export class Rebalances {
   /** In the order in which they began, without those of dropped frames. */
   readonly all: Rebalance[] = []
   readonly #list: FrameList
-  readonly #groups = new Map<string, Group>()
+  readonly #groups: ClusterMap<string, Group>
   readonly #byFirst = new Map<number, Rebalance>()
   /** The group of each request that waits for its response. */
   readonly #groupByRequest = new ShortLivedMap<Group>()
 
-  constructor(list: FrameList) {
+  constructor(list: FrameList, clusters: Clusters) {
     this.#list = list
+    this.#groups = new ClusterMap(clusters)
   }
 
   /** The rebalance that begins with this frame. */
@@ -89,16 +91,14 @@ export class Rebalances {
   }
 
   #groupNamed(name: string): Group {
-    const group = this.#groups.get(name) ?? {
+    return this.#groups.use(name, () => ({
       name,
       joining: 0,
       syncing: 0,
       left: undefined,
       away: new Set(),
       returning: new Set(),
-    }
-    setBounded(this.#groups, name, group)
-    return group
+    }))
   }
 
   #begin(group: Group, first: number, reason?: string): void {

@@ -138,7 +138,7 @@ export class Shares {
         const partition = this.partitions.named(
           topicId,
           fields.partitionIndex ?? fields.partition ?? -1,
-          this.partitions.cluster,
+          this.partitions.clusters.current,
         )
         if (!partition) return []
         const groups = this.#all.get(partition) ?? new Map<string, SharePartition>()

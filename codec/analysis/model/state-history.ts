@@ -30,7 +30,7 @@ const MAX_SUBJECTS = 24
 export class StateHistory {
   readonly logs: Logs
   readonly replicated: Replicated
-  readonly producers = new Producers()
+  readonly producers: Producers
   readonly quorum = new Quorum()
   readonly #shares: Shares
   /** Parallel arrays, in frame order: `#frames[i]` concerns `#subjects[i]`. */
@@ -45,6 +45,7 @@ export class StateHistory {
     private readonly brokers: Brokers,
   ) {
     this.logs = new Logs(partitions)
+    this.producers = new Producers(partitions.clusters)
     this.replicated = new Replicated(partitions)
     this.#shares = new Shares(partitions)
   }
@@ -159,7 +160,7 @@ export class StateHistory {
         this.logs.endTransaction(index, toLong(marker.producerId), marker.transactionResult ? 'commit' : 'abort')
       for (const { name, partitionIndexes } of marker.topics)
         for (const partition of partitionIndexes)
-          this.#addSubject(this.partitions.named(name, partition, this.partitions.cluster))
+          this.#addSubject(this.partitions.named(name, partition, this.partitions.clusters.current))
     }
     if (index === request && committed === true) this.logs.askToCommit(toLong(producerId))
     const isEndTxn = apiKey === API.EndTxn && committed !== undefined

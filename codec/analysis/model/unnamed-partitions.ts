@@ -3,7 +3,6 @@
  * text. Their index is -1.
  */
 import type { Connection, LooseLog, OtherFolder } from '../../net/byte-stream.ts'
-import { FIRST_CLUSTER } from '../facts/clusters.ts'
 import { Partition } from './partitions.ts'
 
 export class UnnamedPartitions {
@@ -20,7 +19,6 @@ export class UnnamedPartitions {
     const { toName } = this
     const topic = {
       id: -1,
-      cluster: FIRST_CLUSTER,
       partitions: new Map(),
       // More segments can join later.
       get name() {
@@ -44,8 +42,7 @@ export class UnnamedPartitions {
 
   #ofFolder(folder: OtherFolder): Partition {
     const partition =
-      this.#folders.get(folder) ??
-      new Partition({ id: -1, cluster: FIRST_CLUSTER, partitions: new Map(), name: folder.name }, -1)
+      this.#folders.get(folder) ?? new Partition({ id: -1, partitions: new Map(), name: folder.name }, -1)
     this.#folders.set(folder, partition)
     return partition
   }

@@ -132,7 +132,8 @@ function partitionScope(
 function groupScope(analysis: ConversationAnalysis, name: string): FollowScope {
   const { list, changes } = analysis
   const { groups, parties } = analysis.notes.model
-  const clients = new Set(groups.all.get(name)?.members.map(({ session }) => session?.party))
+  const members = groups.all.values().flatMap((group) => (group.name === name ? group.members : []))
+  const clients = new Set(members.map(({ session }) => session?.party))
   const isRead = (first: number): boolean => {
     if (list.apiKey(first) !== API.Fetch && list.apiKey(first) !== API.ListOffsets) return false
     const session = parties.sessionOf(list.connection(first))

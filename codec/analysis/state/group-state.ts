@@ -51,7 +51,8 @@ export function describeGroup(
   name: string,
   partitions: readonly Partition[],
 ): GroupView | undefined {
-  const group = model.groups.all.get(name)
+  const group = model.groups.all.get(name, model.clusterAt(step.last)) ?? model.groups.all.get(name)
+  const cluster = group && model.groups.all.clusterOf(name, group)
   const present = (group?.members ?? []).filter((member) => isPresent(step, member))
   const isChanged = ({ status, epoch, assignment, owned }: GroupMember): boolean =>
     [status, epoch, assignment, owned].some((value) => step.has(value.at(step.last)?.frame ?? -1))
@@ -68,7 +69,9 @@ export function describeGroup(
   const slots = topics
     .slice(0, MAX_TOPICS)
     .filter((topic) => topic.partitions <= MAX_SLOTS)
-    .flatMap((topic) => Array.from({ length: topic.partitions }, (_, i) => model.partitions.named(topic.name, i) ?? []))
+    .flatMap((topic) =>
+      Array.from({ length: topic.partitions }, (_, i) => model.partitions.named(topic.name, i, cluster) ?? []),
+    )
   const commits = [...new Set([...slots.flat(), ...partitions])].flatMap(({ topic, index, groups }) => {
     const offset = step.read(groups?.get(name)?.committed)
     return offset ? { topic: topic.name, partition: index, offset } : []

@@ -93,7 +93,7 @@ export const describePartition = (
 ): PartitionView => ({
   topic: partition.topic.name,
   partition: partition.index,
-  cluster: partitions.clusters.idOf(partition.topic.cluster),
+  cluster: partitions.clusters.idOf(partitions.clusterOf(partition.topic)),
   name: partition.name,
   leader: step.read(newerOf(partition.leader, states?.replicated.partitions.get(partition)?.leader)),
   highWatermark: step.read(partition.highWatermark) ?? step.read(states?.logs.checkpointOf(partition)),

@@ -46,12 +46,13 @@ export function describeProducer(
 ): ProducerView | undefined {
   const { producers, replicated } = model.states!
   const transactionalId = subject instanceof Producer ? subject.transactionalId : subject.id
+  const cluster = model.clusterAt(step.last)
   const [transaction, logged] =
     transactionalId === undefined
       ? []
-      : [model.transactions.all.get(transactionalId), replicated.transactions.get(transactionalId)]
+      : [model.transactions.all.get(transactionalId, cluster), replicated.transactions.get(transactionalId)]
   const ofTransaction = step.read(newerOf(transaction?.producerId, logged?.producerId))
-  const producer = subject instanceof Producer ? subject : producers.all.get(ofTransaction?.value ?? -1)
+  const producer = subject instanceof Producer ? subject : producers.all.get(ofTransaction?.value ?? -1, cluster)
   const written = mapTimeline(transaction?.partitions, (all) => all.map(({ name }) => name).sort())
   const state = step.read(newerOf<string>(transaction?.state, logged?.state))
   const producerId = step.read(producer?.id) ?? ofTransaction

@@ -1,4 +1,5 @@
 /** The last values that the model has seen of each partition, and of its consumers. */
+import { FIRST_CLUSTER } from '../facts/clusters.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { logEndOf, NO_LEADER, type Partition } from '../model/partitions.ts'
 import type { GroupProgress, Reader } from '../model/readers.ts'
@@ -45,11 +46,10 @@ export function listPartitions(model: ClusterModel, topics?: ReadonlySet<string>
   const owners = findOwners(model)
   return model.partitions.topics
     .filter(({ name }) => topics?.has(name) ?? true)
-    .sort((a, b) =>
-      a.name === b.name ? Number(a.cluster > b.cluster) - Number(a.cluster < b.cluster) : a.name < b.name ? -1 : 1,
-    )
-    .flatMap(({ name, cluster: key, partitions: byIndex }) => {
-      const cluster = model.partitions.clusters.idOf(key)
+    .map((topic) => ({ ...topic, key: model.partitions.clusterOf(topic) ?? FIRST_CLUSTER }))
+    .sort((a, b) => ((a.name === b.name ? a.key < b.key : a.name < b.name) ? -1 : 1))
+    .flatMap(({ name, key, partitions: byIndex }) => {
+      const cluster = model.clusters.idOf(key)
       const all = [...byIndex.values()].sort((a, b) => a.index - b.index)
       const total = all.reduce((sum, one) => sum + recordsOf(one), 0)
       return all.map((one) => ({
@@ -76,7 +76,7 @@ function findOwners({ groups, partitions }: ClusterModel): Map<Partition | undef
     for (const { period, client, session } of protocol === 'share' ? [] : current.values())
       for (const { topic, partitions: indices } of period?.topics ?? [])
         for (const partition of indices.map((index) =>
-          partitions.named(topic, index, partitions.clusters.of(session?.connection)),
+          partitions.named(topic, index, partitions.clusters.find(session?.connection)),
         ))
           owners.set(partition, (owners.get(partition) ?? new Map<string, string>()).set(name, client))
   return owners

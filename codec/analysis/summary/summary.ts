@@ -52,6 +52,8 @@ export interface SummaryStep {
 }
 
 export interface SummaryGroup {
+  /** The cluster id, only if the input has several. */
+  readonly cluster?: string
   readonly group: string
   readonly protocol: string
   /** The number of older assignments that were dropped at the limit. */

@@ -30,7 +30,7 @@ const MIN_UNOWNED_MICROS = 15e6
 
 export const wrongAssignment: FindingRule = ({ model }) => ({
   review: (sight) =>
-    [...model.groups.all.values()].flatMap((group) => {
+    model.groups.all.values().flatMap((group) => {
       // A cooperative rebalance leaves partitions without an owner for one short generation. Streams assigns tasks.
       const lasting = model.rounds
         .of(group)
@@ -151,7 +151,7 @@ function describeMisassignment(
 
 /** A subscription that does not fit its format matters only if the group's leader then leaves instead of assigning. */
 export function findFatalSubscriptions({ groups, rounds, list }: ClusterModel, sight: Sight): RuleResult[] {
-  return [...groups.all.values()].flatMap((group) => {
+  return groups.all.values().flatMap((group) => {
     const leaderOf = ({ joins, leaderId }: Round) => joins.find(({ member }) => member.id === leaderId)?.member
     const fatal = rounds.of(group).find((round) => {
       const { departure, session } = leaderOf(round) ?? {}

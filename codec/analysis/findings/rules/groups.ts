@@ -63,11 +63,13 @@ function findLatePolls(sight: Sight, { members }: Group): LatePoll[] {
 
 export const pollIntervalExceeded: FindingRule = ({ model }) => ({
   review: (sight) =>
-    [...model.groups.all.values()].flatMap((group) =>
-      groupBy(findLatePolls(sight, group), ({ member }) => member.session!.party).map((all) =>
-        describeLatePolls(group, all),
+    model.groups.all
+      .values()
+      .flatMap((group) =>
+        groupBy(findLatePolls(sight, group), ({ member }) => member.session!.party).map((all) =>
+          describeLatePolls(group, all),
+        ),
       ),
-    ),
 })
 
 function describeLatePolls(group: Group, all: readonly LatePoll[]): RuleResult {
@@ -124,7 +126,7 @@ function hasTimedOut(sight: Sight, member: GroupMember): boolean {
 
 export const sessionTimedOut: FindingRule = ({ model }) => ({
   review: (sight) =>
-    [...model.groups.all.values()].flatMap((group) => {
+    model.groups.all.values().flatMap((group) => {
       const silent = group.members.filter((one) => hasTimedOut(sight, one))
       return groupBy(silent, ({ session }) => session?.party).map((members) =>
         describeTimeouts(model.list, group, members),
@@ -251,12 +253,14 @@ interface Rejoins {
 export const rebalanceLoop: FindingRule = ({ list, model, notes }) => ({
   review(sight) {
     const classic = notes.rebalances.all.filter(({ first }) => list.apiKey(first) === API.JoinGroup)
-    const byGroup = new Map(groupBy(classic, ({ group }) => group).map((all) => [all[0]!.group, all]))
-    return [...model.groups.all.values()].flatMap((group) => {
+    const groupOf = ({ group, first }: Rebalance): Group | undefined =>
+      model.groups.all.get(group, model.clusterAt(first))
+    const byGroup = new Map(groupBy(classic, groupOf).map((all) => [groupOf(all[0]!), all]))
+    return model.groups.all.values().flatMap((group) => {
       const restarts = judgeRestarts(sight, group)
       if (restarts) return describeRestarts(group, restarts)
       // Connect's workers rebalance for each connector and task.
-      const rejoins = group.isOfConsumers && judgeRejoins(model, sight, group, byGroup.get(group.name) ?? [])
+      const rejoins = group.isOfConsumers && judgeRejoins(model, sight, group, byGroup.get(group) ?? [])
       return rejoins ? describeRejoins(model, group, rejoins) : []
     })
   },

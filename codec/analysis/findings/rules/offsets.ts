@@ -152,8 +152,9 @@ function describeOverlaps({ list }: ClusterModel, all: readonly Omit<Repetition,
 }
 
 /** Whether a member of this client has closed its connection without the request to leave that a clean close sends. */
-function hasCrashed({ groups }: ClusterModel, sight: Sight, { client, progress }: Reader): boolean {
-  const group = groups.all.get(progress.group ?? '')
+function hasCrashed(model: ClusterModel, sight: Sight, reader: Reader): boolean {
+  const { client } = reader
+  const group = model.groupOf(reader)
   const hasVanished = (member: GroupMember): boolean => {
     const { session, departure, joined } = member
     const closed = session?.party === client ? session.connection.closed : undefined

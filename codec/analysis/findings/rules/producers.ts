@@ -61,7 +61,9 @@ function describeUnconfirmed(
 export const logTruncated: FindingRule = ({ model }) => ({
   review: (sight) =>
     groupBy(
-      model.writes.truncations.all.filter((one) => isSeen(model, sight, one) && !spansTwoLogs(model, one)),
+      model.writes.truncations.all.filter(
+        (one) => isSeen(model, sight, one) && !spansTwoLogs(model, one) && !spansTwoClusters(model, one),
+      ),
       ({ partition }) => partition,
     ).map((all) => describeTruncation(model, all)),
 })
@@ -71,6 +73,12 @@ const spansTwoLogs = ({ partitions }: ClusterModel, { partition, before, write }
   partitions.topicEnds.some(
     ({ topic, renewal }) => topic === partition.topic && renewal !== undefined && (!write || renewal > before.frame),
   )
+
+/** In mid-stream, Metadata can show only later that two topics of one name are in different clusters. */
+function spansTwoClusters(model: ClusterModel, { before, after }: Truncation): boolean {
+  const [first, second] = [before, after].map(({ frame }) => model.clusterAt(frame))
+  return first !== undefined && second !== undefined && first !== second
+}
 
 /** After a gap, a lower offset can belong to the retry of a batch that was not seen. */
 function isSeen({ list, parties }: ClusterModel, sight: Sight, { before, after, time }: Truncation): boolean {

@@ -293,7 +293,7 @@ function isIdle({ protocol, assignor }: Group, member: GroupMember): boolean {
 
 export const noPartitions: FindingRule = ({ model }) => ({
   review: (sight) =>
-    [...model.groups.all.values()].flatMap((group) => {
+    model.groups.all.values().flatMap((group) => {
       const idle = [...group.current.values()].filter(
         (one) =>
           isIdle(group, one) &&

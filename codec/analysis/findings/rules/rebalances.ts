@@ -40,7 +40,7 @@ interface HeldRebalance {
 
 export const slowRebalance: FindingRule = ({ model }) => ({
   review: (sight) =>
-    [...model.groups.all.values()].flatMap((group) => {
+    model.groups.all.values().flatMap((group) => {
       const held = [
         ...model.rounds.of(group).flatMap((round) => judgeRound(group, round) ?? []),
         ...judgeRunning(model, group),

@@ -146,7 +146,10 @@ export const responseMismatch: FindingRule = ({
     const own = targets.get(key) ?? new Set()
     setBounded(targets, key, own)
     for (const { topic, partition } of locations)
-      own.add((partition === undefined ? undefined : partitions.named(topic, partition, partitions.cluster)) ?? topic)
+      own.add(
+        (partition === undefined ? undefined : partitions.named(topic, partition, partitions.clusters.current)) ??
+          topic,
+      )
     report(frame, key, () => {
       const judge = describe(mismatch)
       return { path, judge: (frames, sight) => ({ ...judge(frames, sight), targets: [...own] }) }

@@ -38,16 +38,13 @@ const kindOf = ({ reason, reader }: Skip): string =>
 const GROUP_START_MICROS = 10e6
 
 /** A group that starts at the end does so again in each rebalance before its first commit. It merely starts later. */
-function isGroupStarting(
-  { list, groups }: ClusterModel,
-  sight: Sight,
-  { partition, progress }: Reader,
-  skip: OffsetSkip,
-): boolean {
+function isGroupStarting(model: ClusterModel, sight: Sight, reader: Reader, skip: OffsetSkip): boolean {
+  const { list } = model
+  const { partition, progress } = reader
   const first = firstFetchOf(partition, progress.group)
   const isEarly = first >= list.first && first < skip.lookup && skip.end - list.time(first) < GROUP_START_MICROS
-  const hasNoRestart = groups.all
-    .get(progress.group ?? '')
+  const hasNoRestart = model
+    .groupOf(reader)
     ?.members.every(
       ({ departure, session }) => ((departure ?? session?.connection.closed)?.time ?? Infinity) > skip.end,
     )

@@ -44,7 +44,7 @@ const MIN_STALL_MICROS = 15e6
 export const consumerStalled: FindingRule = ({ model }) => ({
   review(sight) {
     const readers = new Map(groupBy(model.reads, ({ client }) => client).map((own) => [own[0]!.client, own]))
-    const lists = [...model.groups.all.values()].flatMap((group) =>
+    const lists = model.groups.all.values().flatMap((group) =>
       [...group.current.values()].flatMap((member) => {
         const own = readers.get(member.session?.party as Client) ?? []
         const stalls = listOwned(model, group, member, own).flatMap(
@@ -71,7 +71,7 @@ function listOwned(model: ClusterModel, group: Group, member: GroupMember, reade
   const isSettled = group.protocol === 'consumer' || (group.protocol === 'classic' && group.state.value === 'Stable')
   if (!isSettled || !member.session || member.departure || member.status.value !== 'member') return []
   const assigned = member.assignment.value
-  const cluster = model.partitions.clusters.of(member.session.connection)
+  const cluster = model.clusters.find(member.session.connection)
   if (assigned)
     return assigned.flatMap(({ topic, partitions }) =>
       partitions.flatMap((index) => model.partitions.named(topic, index, cluster) ?? []),
