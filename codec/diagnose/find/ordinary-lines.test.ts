@@ -56,6 +56,8 @@ describe.each(['hex', 'hex with spaces', 'Python bytes'])('a line of another pro
   const LINES = [
     '12 added',
     'bad feed',
+    'key=ab',
+    'bytes: 0a0b',
     '25 C',
     'db; retrying',
     'db, cache and queue are up',
