@@ -201,10 +201,13 @@ it.each([1, 2, 3, 4])('no output has the secret of a stream of codec %i whose ba
   await checkPlanted({ ...planted, frames: [damaged] }, secret, { kind: 'none', at: 0, byte: 0 }, false)
 })
 
-it.each([0, 1, 4])('no output has the password in the trace of a failed task, with the codec %i', async (codec) => {
+it.each([
+  ...[0, 1, 4].map((codec) => ({ codec, count: 3, partition: 0 })),
+  ...[1, 2, 3, 4].map((codec) => ({ codec, count: 1, partition: 3 })),
+])('no output has the password in the trace of a failed task: %j', async ({ codec, count, partition }) => {
   const [secret] = fc.sample(SECRETS, 1) as [string]
   const plantTrace = (trace: string) =>
-    plantRecord('Fetch', jsonRecord('status-task-pg-0', { state: 'FAILED', trace }), codec, 3)
+    plantRecord('Fetch', jsonRecord('status-task-pg-0', { state: 'FAILED', trace }), codec, count, partition)
   const intact = { kind: 'none', at: 0, byte: 0 } as const
   await checkPlanted(
     await plantTrace(`No route to jdbc:postgresql://db/x?password=${secret}\n\tat A.b`),

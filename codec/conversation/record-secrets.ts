@@ -8,7 +8,7 @@ import { headerVersionOf, messageOf, resolveHeader } from '../frame/header.ts'
 import { type Secrecy, secrecyOf, type SecretRange } from '../layout/secrets.ts'
 import { Skimmer } from '../message/skim.ts'
 import { PARTITION_FIELDS, TOPIC_FIELDS } from '../nested/secrets/record-rows.ts'
-import { mayBeSecretPartition, type ScanOptions, SecretScan } from '../nested/secrets/secret-batches.ts'
+import { type ScanOptions, SecretScan } from '../nested/secrets/secret-batches.ts'
 import { isSecretTopic } from '../nested/secrets/secret-records.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 
@@ -29,15 +29,16 @@ export function judgeRecordFrame(bytes: Uint8Array, spec: FrameSpec, options: Sc
   const { side = 'request', apiKey = -1 } = spec
   const api = getApi(apiKey)!
   const version = Math.max(0, Math.min(spec.version ?? 0, api.versions.hi))
+  const { opens, decompressors } = options
   let found: SecretRange[] = []
   let inSecretTopic = false
-  let { opens } = options
+  let partition: number | undefined
   visit = (label, start, end) => {
     if (label === 'topic') inSecretTopic = isSecretTopic(utf8Decode(bytes.subarray(start, end)))
     else if (label === 'topicId') inSecretTopic = isSecretTopic(uuidText(bytes.subarray(start, end)))
-    else if (label === 'partition') opens = mayBeSecretPartition(int32At(bytes, start)) ? options.opens : undefined
+    else if (label === 'partition') partition = int32At(bytes, start)
     else if (start < end && secrecyOf(found) !== 'secret') {
-      const scan = new SecretScan(bytes, { inSecretTopic, opens, decompressors: options.decompressors })
+      const scan = new SecretScan(bytes, { inSecretTopic, partition, opens, decompressors })
       found = found.concat(scan.batches(start, end).secrets)
     }
   }

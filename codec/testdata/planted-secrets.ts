@@ -40,7 +40,7 @@ export interface Planted {
   readonly sign?: string
   /** Where compressed bytes begin in the last frame. */
   readonly compressedStart?: number
-  /** Where their partition is. Only partition 0 is opened, so its number identifies them too. */
+  /** Where their partition is. Configs are only in partition 0, so its number identifies them too. */
   readonly partitionStart?: number
 }
 
@@ -117,11 +117,12 @@ export async function plantRecord(
   { key, value, sign }: PlantedRecord,
   attributes: number,
   count: number,
+  partition = 0,
 ): Promise<Planted & { readonly batch: Uint8Array }> {
   const others = Array.from({ length: count - 1 }, (_, i) => jsonRecord(`order-${i}`, { n: i }))
   const records = [...others, { key, value }].map((one, i) => ({ key: one.key, value: one.value, offsetDelta: i }))
   const batch = await encodeRecords([{ attributes, records }])
-  const frames = withRecords(api, batch)
+  const frames = withRecords(api, batch, partition)
   const compressedStart = latin1(frames.at(-1)!).indexOf(latin1(batch)) + 61
   // After the topic's id and the count of its partitions.
   const partitionStart = latin1(frames.at(-1)!).indexOf(latin1(uuidBytes(TOPIC_ID)!)) + 17

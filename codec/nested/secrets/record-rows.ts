@@ -7,7 +7,7 @@ import type { SecretRange } from '../../layout/secrets.ts'
 import { createShapeFilter } from '../../layout/shape-filter.ts'
 import type { Tape } from '../../layout/tape.ts'
 import { hasRightChecksum } from '../../records/walk-records.ts'
-import { mayBeSecretPartition, type ScanOptions, SecretScan } from './secret-batches.ts'
+import { type ScanOptions, SecretScan } from './secret-batches.ts'
 import { isSecretTopic } from './secret-records.ts'
 
 export const TOPIC_FIELDS: ReadonlySet<string> = new Set(['Topic', 'Name', 'TopicId'])
@@ -24,11 +24,11 @@ export function findSecretsOfRecords(tape: Tape, options: ScanOptions, origin?: 
   const { bytes } = tape
   const found: SecretRange[] = []
   const lineage: number[] = []
-  let { inSecretTopic = false, opens } = options
+  let { inSecretTopic = false, partition } = options
   /** Where the last whole batch or record ends. */
   let readEnd = 0
   const isUnsure = isMalformed(tape)
-  const scan = (): SecretScan => new SecretScan(bytes, { ...options, inSecretTopic, opens })
+  const scan = (): SecretScan => new SecretScan(bytes, { ...options, inSecretTopic, partition })
   const scanUnread = (end: number, own: ScanOptions): SecretScan =>
     new SecretScan(bytes, own).unread(readEnd, end, Math.max(readEnd, headEndOf(tape)))
   const add = ({ secrets }: SecretScan): void => secrets.forEach((range) => found.push(range))
@@ -47,8 +47,7 @@ export function findSecretsOfRecords(tape: Tape, options: ScanOptions, origin?: 
     else if (region !== 'request' && region !== 'response') continue
     else if (TOPIC_FIELDS.has(name))
       inSecretTopic = options.inSecretTopic === true || isSecretTopic(readValue(tape, row))
-    else if (PARTITION_FIELDS.has(name))
-      opens = mayBeSecretPartition(Number(readValue(tape, row))) ? options.opens : undefined
+    else if (PARTITION_FIELDS.has(name)) partition = Number(readValue(tape, row))
   }
   if (!isUnsure) return found
   // After a wrong length, the rest of a secret can be decoded as any field.

@@ -48,12 +48,31 @@ it.each([0, 1, 2, 3].flatMap((attributes) => ([0, 1] as const).map((magic) => [m
   },
 )
 
-it('opens only the batches of partition 0', async () => {
+it('looks for configs only in the batches of partition 0', async () => {
   const { batch } = await plantRecord('Produce', connector, 1, 1)
   const counts = [0, 1].map(
     (partition) => findSecrets(decodeFrame(withRecords('Produce', batch, partition)[0]!)).length,
   )
   expect(counts).toEqual([1, 0])
+})
+
+describe.each([1, 2, 3, 4])('in another partition than 0, a batch of the codec %i', (attributes) => {
+  const status = (trace: string) => jsonRecord('status-task-pg-0', { state: 'FAILED', trace })
+  const countSecrets = async (records: readonly { key: Uint8Array | null; value: Uint8Array }[]) => {
+    const numbered = records.map(({ key, value }, offsetDelta) => ({ key, value, offsetDelta }))
+    const [frame] = withRecords('Produce', await encodeRecords([{ attributes, records: numbered }]), 3)
+    return findSecrets(decodeFrame(frame!)).length
+  }
+
+  it.each([1, 3, 500])('is masked if the last of its %i statuses has a password', async (count) => {
+    const others = Array.from({ length: count - 1 }, () => jsonRecord('status-topic-a:connector-pg', { topic: {} }))
+    expect(await countSecrets([...others, status(`No route to db?password=${SECRET}`)])).toBe(1)
+    expect(await countSecrets([...others, status('No route to db')])).toBe(0)
+  })
+
+  it("stays if it has an application's records", async () => {
+    expect(await countSecrets([jsonRecord('status-task-7', { password: SECRET }), ...ORDINARY])).toBe(0)
+  })
 })
 
 it('masks only the value of a record behind a megabyte of others', { tags: 'slow' }, async () => {

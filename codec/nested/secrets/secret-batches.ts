@@ -6,22 +6,21 @@ import { int32At } from '../../bytes/numbers.ts'
 import { type Secrecy, type SecretRange, secrecyOf, toSecretRange } from '../../layout/secrets.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { type Codec, codecOf, codecStartingAt } from '../../records/compression/codecs.ts'
-import { decompressContent, type Decompressors } from '../../records/decompress.ts'
+import { decompressContent, decompressLoaded, type Decompressors } from '../../records/decompress.ts'
 import { findValidBatch } from '../../records/unaligned.ts'
 import { BATCH_HEADER, MESSAGE_HEAD } from '../../records/value.ts'
 import { hasRightChecksum, RecordCursor } from '../../records/walk-records.ts'
 import {
   findRecordSecrets,
   findStraySecrets,
+  showsStatusKey,
   startsLikeConnectKey,
   startsLikeSecretMetadata,
 } from './secret-records.ts'
 
-/** Connect's config topic and the metadata log have only partition 0. */
-export const mayBeSecretPartition = (partition: number | undefined): boolean => (partition ?? 0) <= 0
-
 export interface ScanOptions {
   readonly inSecretTopic?: boolean
+  readonly partition?: number | undefined
   /** Whether to open the compressed content at this offset. By default, none is opened. */
   readonly opens?: ((start: number) => boolean) | undefined
   readonly decompressors?: Decompressors | undefined
@@ -33,6 +32,11 @@ let scratch: Uint8Array | undefined
 
 /** Before its value, a record of Connect has a few numbers and a connector's name. */
 const MAX_RECORD_HEAD = 300
+/** Holds a record's numbers and the start of its key, also in a message of magic 0 or 1. */
+const FIRST_KEY_BYTES = 64
+
+/** Connect's config topic and the metadata log have only partition 0. */
+const mayHoldConfigs = ({ partition = 0 }: ScanOptions): boolean => partition <= 0
 
 /** After lost bytes, records can begin in what looks like a header. The first byte would find the batch itself again. */
 const searchStartOf = ({ start }: BatchCursor): number => start + 1
@@ -138,9 +142,20 @@ export class SecretScan {
     const codec = codecOf(batch.attributes)
     if (this.options.inSecretTopic === true || !codec) this.unread(searchStartOf(batch), end, start)
     else if (start < end && this.options.opens?.(start) === true) {
+      if (!mayHoldConfigs(this.options) && !this.#holdsStatuses(batch, codec, start, end)) return
       // LZ4, Snappy and zstd store the first occurrence of a text as it is.
       if (!this.#open(codec, start, end, batch.magic, isDamaged)) this.unread(searchStartOf(batch), end, start)
     }
+  }
+
+  /** Connect's status topic has several partitions. Its producer is never idempotent, and all its keys begin alike. */
+  #holdsStatuses(batch: BatchCursor, codec: Codec, start: number, end: number): boolean {
+    if (!batch.isLegacy && batch.producerId !== -1) return false
+    const head = decompressLoaded(codec, this.bytes.subarray(start, end), {
+      magic: batch.magic,
+      limit: FIRST_KEY_BYTES,
+    })
+    return head !== undefined && showsStatusKey(head.bytes)
   }
 
   /** Returns false if the stream is broken, and what could be read has no secret. */
@@ -164,7 +179,7 @@ export class SecretScan {
       this.#found.push({ ...stray, start: start + stray.start, end })
       if (!stray.isUnvetted) break
     }
-    for (let at = start; options.opens && at < end;) {
+    for (let at = start; options.opens && mayHoldConfigs(options) && at < end;) {
       const next = findValidBatch(bytes, at, end)
       this.#openStreams(at, next)
       const batch = new BatchCursor().open(bytes, next, end)
