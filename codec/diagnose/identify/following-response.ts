@@ -28,7 +28,10 @@ export function asResponseTo(
   const rival = alone.spec.format === UNRECOGNISED_FORMAT ? undefined : alone.candidates[0]
   const spec = responseSpec(expected, expected.format)
   if (!allowed(spec, chosen) || (alone.sure && !rival) || rival?.named) return undefined
-  const [own] = candidatesFor(bytes, spec, meter)
+  // Among many frames, the search for `alone` uses up the budget. A new part always has a few reads.
+  const ownMeter = meter.part()
+  const [own] = candidatesFor(bytes, spec, ownMeter)
+  meter.use(ownMeter)
   // As a broken response, a login would not be masked.
   if (!own || (!own.clean && startsLikeSasl(bytes))) return undefined
   const isStated = chosen.side === 'response'
