@@ -14,6 +14,7 @@ import {
   formatDuration,
   formatRange,
   responseSpec,
+  SASL_FRAME,
   summarizeResults,
   warnOfRetry,
 } from '../../codec/index.ts'
@@ -30,6 +31,7 @@ export interface SenderOptions extends ClusterOptions {
   readonly silenceMs?: number
 }
 
+const TOKEN_SPEC = { format: 'reading:sasl-frame' } as const
 const DEFAULT_SILENCE_MS = 500
 /** Kafka's default `retention.ms`. */
 const DEFAULT_RETENTION_MS = 7 * 24 * 3_600_000
@@ -152,13 +154,17 @@ export class Sender {
     address: string,
     signal: AbortSignal,
   ): Promise<SendResult> {
+    const responded = `${address} responded in ${formatDuration(received.latencyMs * 1000)}`
+    // After SaslHandshake v0, a token and its reply have no header.
+    if (SASL_FRAME.fits(request.bytes))
+      return { outcome: 'response', response: { ...received, spec: TOKEN_SPEC }, message: `${responded}.` }
     const spec = responseSpec(request.subject, received.bytes)
     const layout = decodeAs(received.bytes, spec)
     const error = findField(layout, /errorcode$/i, (code) => code !== 0)
     const withError = error < 0 ? '' : ` with ${errorName(Number(layout.value(error)))}`
     const results = summarizeResults(request, layout)
     const outcome = results === undefined ? withError : `: ${results}`
-    const sentences = [`${address} responded in ${formatDuration(received.latencyMs * 1000)}${outcome}.`]
+    const sentences = [`${responded}${outcome}.`]
     const [sentId, receivedId] = [request, layout].map((frame) => fieldOf(frame, 'header.correlationId'))
     const hasWrongId = sentId !== receivedId
     if (hasWrongId) sentences.push("The response does not have the request's correlation id.")

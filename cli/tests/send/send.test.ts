@@ -45,6 +45,16 @@ describe('the input', () => {
     expect(out).toMatch(/^DescribeGroups response v5, correlation id 5/)
   })
 
+  it('can be a SASL token without a header, whose reply has none either', async () => {
+    const token = Buffer.from('\0\0\0\x10\0alice\0secret123', 'latin1')
+    broker.respond = (socket) => void socket.write(Buffer.alloc(4))
+    const { status, out, notes } = await send(token, '--allow-writes')
+    expect([status, broker.received]).toEqual([0, [token]])
+    expect(notes).toMatch(/responded in [^.]*\.?\d* .?s\.$/)
+    expect(out).toMatch(/^SASL message/)
+    expect(out).not.toMatch(/error|malformed/i)
+  })
+
   it('is not sent if its JSON is not UTF-8', async () => {
     const { status, notes } = await send(Buffer.from('{\n"groups": ["café"]}', 'latin1'), HEADER)
     expect([status, broker.received]).toEqual([1, []])
