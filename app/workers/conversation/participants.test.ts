@@ -47,3 +47,16 @@ it('keeps the settings of programs with one client id apart, except in the repor
     { id: 'app', software: 'java 1', settings: { acks: ['1', 'all'] }, requests: [{ count: 3 }, { count: 2 }] },
   ])
 })
+
+it.each([1, 3, 500])(
+  'shows the settings of a program that writes once, after %i writes with its client id',
+  (count) => {
+    const scene = new Scene()
+    const link = scene.connect('app')
+    for (let i = 0; i < count; i++) link.call(2, 'Produce v9', produce(NO_RECORDS, -1))
+    addProducer(scene, 'app', undefined, 1)
+    expect(scene.inspection.profiles.report(scene.model.parties.software)).toMatchObject([
+      { settings: { acks: ['1', 'all'] } },
+    ])
+  },
+)

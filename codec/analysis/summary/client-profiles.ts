@@ -43,7 +43,10 @@ const VALUE_NAMES: Readonly<Record<string, string>> = {
   'max.poll.interval.ms=-1': '',
 }
 
-/** Decoding every request would be slow. Settings come from a client's first requests of each API version, then from a sample. */
+/**
+ * Decoding every request would be slow. Settings come from a client's first requests of each API version, then from a
+ * sample. Programs with other settings can share a client id, so each connection's first request of an API is read too.
+ */
 const MAX_EXACT_REQUESTS = 32
 const SAMPLE_EVERY = 257
 const MAX_VALUES = 8
@@ -63,6 +66,8 @@ class Tally {
 export class ClientProfiles {
   /** By client id, and by the software that a connection names. */
   readonly #tallies = new Map<string, Map<Software | undefined, Tally>>()
+  /** By API: the connections whose settings were read. */
+  readonly #readConnections = new Map<number, Set<number>>()
   readonly #batches = new BatchCursor()
 
   addRequest(frame: SeenFrame): void {
@@ -75,7 +80,9 @@ export class ClientProfiles {
     if (set && this.#batches.open(bytes, set.start, set.end).next())
       tally.addSetting('compression.type', codecOf(this.#batches.attributes) ?? 'none')
     const fields = settingsOf(apiKey)
-    if (!fields || (count >= MAX_EXACT_REQUESTS && count % SAMPLE_EVERY !== 0)) return
+    if (!fields) return
+    const isSampled = count < MAX_EXACT_REQUESTS || count % SAMPLE_EVERY === 0
+    if (!this.#isFirstOnConnection(apiKey, session) && !isSampled) return
     const body = bodyOf<Record<string, number | string | null>>(frame)
     for (const [field, name] of fields) {
       const value = String(body[field] ?? '')
@@ -105,6 +112,13 @@ export class ClientProfiles {
       }
       return [...byLabel].map(([label, alike]) => toProfile(id, label, alike))
     })
+  }
+
+  #isFirstOnConnection(apiKey: number, { connection }: Session): boolean {
+    const read = this.#readConnections.get(apiKey) ?? new Set()
+    if (read.has(connection.index)) return false
+    this.#readConnections.set(apiKey, read.add(connection.index))
+    return true
   }
 
   #tallyOf({ connection, software }: Session, id = connection.clientId ?? ''): Tally {
