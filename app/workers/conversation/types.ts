@@ -218,10 +218,10 @@ export type ConversationReply =
   /** The minimap: for each line, the most severe mark of its rows, as an index into `MINIMAP_MARKS`. */
   | { readonly map: Uint8Array }
 
-/** The marks of the minimap, in ascending order of severity. */
 /** Larger files are not stored in the browser. */
 export const MAX_STORED_FILE_BYTES = 50_000_000
 
+/** The marks of the minimap, in ascending order of severity. */
 export const MINIMAP_MARKS = ['none', 'rebalance', 'unanswered', 'error'] as const
 
 /** What is saved: the exchanges of the list, also those of the listed records, or only the one that begins with this frame. */
