@@ -10,6 +10,7 @@ import {
   type Layout,
   loadCodecs,
   responseSpec,
+  withSize,
 } from '../../codec/index.ts'
 import { checkVersion, findApi } from '../process/arguments.ts'
 import { UsageError } from '../process/command.ts'
@@ -44,11 +45,14 @@ export async function rewriteFrame(
   return { name, notes, bytes: toLayout({ ...frame, bytes }, options.layout, label) }
 }
 
+const formatOf = ({ lacksSize }: LoggedDocument): 'header+body' | 'size+header+body' =>
+  lacksSize === true ? 'header+body' : 'size+header+body'
+
 function decode(frame: LoggedDocument): Layout {
-  const { bytes, side, apiKey, version, lacksSize } = frame
-  const format = lacksSize === true ? 'header+body' : 'size+header+body'
+  const { bytes, side, apiKey, version } = frame
+  const format = formatOf(frame)
   const isKnownResponse = side === 'response' && apiKey >= 0 && version >= 0
-  return decodeAs(bytes, { ...(isKnownResponse && responseSpec({ apiKey, version }, withSize(frame))), side, format })
+  return decodeAs(bytes, { ...(isKnownResponse && responseSpec({ apiKey, version }, bytes, format)), side, format })
 }
 
 export const isWellFormed = (frame: LoggedDocument): boolean =>
@@ -66,7 +70,7 @@ async function convert(
   checkVersion(api, version)
   if (frame.isIncomplete === true || !isWellFormed(frame)) throw refusal('it is incomplete or malformed')
   // A broker refuses every version of ApiVersions in the same form.
-  const isRefusal = frame.side === 'response' && isVersionRefusal(frame.apiKey, withSize(frame))
+  const isRefusal = frame.side === 'response' && isVersionRefusal(frame.apiKey, frame.bytes, formatOf(frame))
   if (isRefusal) return { frame, notes: [] }
   await loadCodecs()
   const isAnswer = request?.apiKey === frame.apiKey && request.version === frame.version && isWellFormed(request)
@@ -107,12 +111,5 @@ function toLayout(frame: LoggedDocument, wanted: EncodeOptions['layout'], label:
     if (body < 0) throw new InputError(`${label} has no known header, so its body cannot be found.`)
     return bytes.subarray(layout.start(body))
   }
-  return wanted === undefined ? bytes : withSize(frame)
-}
-
-function withSize({ bytes, lacksSize = false }: LoggedDocument): Uint8Array {
-  if (!lacksSize) return bytes
-  const sized = Buffer.concat([new Uint8Array(SIZE_BYTES), bytes])
-  sized.writeInt32BE(bytes.length)
-  return sized
+  return wanted !== undefined && lacksSize ? withSize(bytes) : bytes
 }

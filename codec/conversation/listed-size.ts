@@ -1,9 +1,10 @@
 /** What the size of a listed message says about it, if it is not the size of its bytes. */
 import { int32At } from '../bytes/numbers.ts'
+import { withSize } from '../frame/omitted-size.ts'
 import { judgeUnfinished, type UnfinishedFrame } from '../frame/unfinished-frame.ts'
 import type { FrameList } from './frame-list.ts'
 import { SIZE_LENGTH } from './frame-start.ts'
-import { lacksSize, specOf } from './listed-spec.ts'
+import { lacksSize, omitsSize, specOf } from './listed-spec.ts'
 import type { Gap } from './partial-frame.ts'
 
 /**
@@ -24,9 +25,9 @@ export function judgeListedSize(
   return found
 }
 
-/** A log or a paste can leave out a frame's size, but a connection's bytes cannot. */
-export const wasSentSo = (list: FrameList, index: number): boolean =>
-  list.connections[list.connection(index)]!.isWhole === true
+/** The frame with the size that a paste has omitted, without which a saved stream could not be split again. */
+export const restoreSize = (list: FrameList, index: number, bytes: Uint8Array, gaps: readonly Gap[]): Uint8Array =>
+  gaps.length === 0 && omitsSize(list, index, bytes) ? withSize(bytes) : bytes
 
 /** For a message whose size is missing, or is not that of its bytes. With a guessed API, neither proves anything. */
 export function isMalformedWithOddSize(
@@ -38,6 +39,5 @@ export function isMalformedWithOddSize(
 ): boolean {
   const unfinished = judgeListedSize(list, index, bytes, gaps)
   if (unfinished !== undefined) return unfinished !== 'truncated'
-  const mayOmitSize = lacksSize(list, index, bytes) && !wasSentSo(list, index)
-  return !list.guessed.has(index) && (hasBrokenFields || !mayOmitSize)
+  return !list.guessed.has(index) && (hasBrokenFields || !omitsSize(list, index, bytes))
 }

@@ -1,10 +1,10 @@
 /** How the bytes of a frame in the list are read. */
 import type { Format, FrameSpec } from '../frame/frame-spec.ts'
 import { responseSpec } from '../frame/response-spec.ts'
-import { int32At } from '../bytes/numbers.ts'
+import { startsWithHeader } from '../frame/omitted-size.ts'
 import { specOfPrinted } from '../diagnose/find/printed-frames.ts'
 import type { FrameKind, FrameList } from './frame-list.ts'
-import { clientIdAt, clientIdInHeader, SIZE_LENGTH } from './frame-start.ts'
+import { clientIdAt, clientIdInHeader } from './frame-start.ts'
 import type { Gap } from './kafka-stream.ts'
 
 /** How the bytes of a frame are read, and the topic of its records if the name of the file says it. */
@@ -40,7 +40,7 @@ const FILE_KINDS: readonly FrameKind[] = [
 /** Whether a frame is one of a broker's files that have no batches. */
 export const isWholeFile = (list: FrameList, index: number): boolean => FILE_KINDS.includes(list.kind(index))
 
-/** Given the bytes, it also detects a response whose version differs from its request's. */
+/** Given the bytes, it also detects an omitted size, and a response whose version differs from its request's. */
 export function specOf(list: FrameList, index: number, bytes?: Uint8Array): ListedSpec {
   const kind = list.kind(index)
   const printed = kind === 'printed-record' ? list.printed.get(index) : undefined
@@ -51,10 +51,12 @@ export function specOf(list: FrameList, index: number, bytes?: Uint8Array): List
   }
   const side = list.isResponse(index) ? 'response' : 'request'
   const apiKey = list.apiKey(index)
-  const format = 'size+header+body'
+  const format = bytes && omitsSize(list, index, bytes) ? 'header+body' : 'size+header+body'
   if (apiKey < 0) return { format, side }
   const version = list.version(index)
-  return side === 'response' && bytes ? responseSpec({ apiKey, version }, bytes) : { format, side, apiKey, version }
+  return side === 'response' && bytes
+    ? responseSpec({ apiKey, version }, bytes, format)
+    : { format, side, apiKey, version }
 }
 
 function topicOfBatch(list: FrameList, index: number): string | undefined {
@@ -112,10 +114,12 @@ export function partitionOfFile(list: FrameList, index: number): number | undefi
 /** A pasted frame can start with its header, which the list does not record. */
 export function lacksSize(list: FrameList, index: number, bytes: Uint8Array): boolean {
   const first = list.isResponse(index) ? list.correlationId(index) : (list.apiKey(index) << 16) | list.version(index)
-  if (int32At(bytes, 0) !== first || list.kind(index) !== 'message') return false
-  // The same number twice is a size and a header only if that size covers the bytes.
-  return int32At(bytes, 4) !== first || first + SIZE_LENGTH < bytes.length
+  return startsWithHeader(bytes, first) && list.kind(index) === 'message'
 }
+
+/** A log or a paste can leave out a frame's size, but a connection's bytes cannot. */
+export const omitsSize = (list: FrameList, index: number, bytes: Uint8Array): boolean =>
+  lacksSize(list, index, bytes) && list.connections[list.connection(index)]!.isWhole !== true
 
 /** The client id of a request, with or without its size prefix; undefined if the input lacks it. */
 export function clientIdOf(

@@ -12,15 +12,13 @@ import type { Explanation } from '../diagnose/diagnosis.ts'
 import { countSpareBytes, severeProblems } from '../diagnose/severe-problems.ts'
 import { formatCauseTitle, formatEntry, formatLabelledCause } from '../diagnose/wording/format-entry.ts'
 import { decodeAs, decodePlain } from '../frame/decode.ts'
-import type { FrameSpec } from '../frame/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
 import { MAX_FRAME_BYTES } from '../layout/problem.ts'
 import { overlaps } from '../layout/secrets.ts'
 import type { FrameList } from './frame-list.ts'
 import { findFrameSecrets, maskFrame } from './frame-secrets.ts'
 import { SIZE_LENGTH } from './frame-start.ts'
-import { wasSentSo } from './listed-size.ts'
-import { lacksSize, specOf } from './listed-spec.ts'
+import { specOf } from './listed-spec.ts'
 import { SampledRequests } from './sampled-requests.ts'
 
 const MAX_DIAGNOSES = 50
@@ -92,7 +90,7 @@ export class MalformedFrames {
   }
 
   /** Says which mistake the latest frame has, which must be malformed. Pass its layout if it was decoded already. */
-  identify(index: number, bytes: Uint8Array, layout = decodePlain(bytes, this.#specOf(index, bytes))): Mistake {
+  identify(index: number, bytes: Uint8Array, layout = decodePlain(bytes, specOf(this.list, index, bytes))): Mistake {
     const { list } = this
     const name = `${list.isResponse(index)} ${list.apiKey(index)} ${list.version(index)}`
     const kind: FrameKind = this.#kinds.get(name) ?? { bySymptom: new Map(), causes: [] }
@@ -116,7 +114,7 @@ export class MalformedFrames {
   }
 
   #decode(index: number, bytes: Uint8Array): Malformation {
-    const layout = decodeAs(maskFrame(this.list, index, bytes), this.#specOf(index, bytes))
+    const layout = decodeAs(maskFrame(this.list, index, bytes), specOf(this.list, index, bytes))
     return this.#toMalformation(index, layout, assess({ layout }))
   }
 
@@ -125,8 +123,8 @@ export class MalformedFrames {
     this.#diagnoses++
     const asked = list.partner(index)
     const requestBytes = list.isResponse(index) && asked >= list.first ? this.#request : undefined
-    const request = requestBytes && decodeAs(maskFrame(list, asked, requestBytes), this.#specOf(asked, requestBytes))
-    const diagnosis = diagnose(bytes, { ...this.#specOf(index, bytes), requestLayout: request })
+    const request = requestBytes && decodeAs(maskFrame(list, asked, requestBytes), specOf(list, asked, requestBytes))
+    const diagnosis = diagnose(bytes, { ...specOf(list, index, bytes), requestLayout: request })
     const { layout, explanations } = diagnosis
     const found = { ...this.#toMalformation(index, layout, assessFrame(diagnosis, { request })), explanations }
     const secrets = findFrameSecrets(list, index, bytes)
@@ -142,13 +140,6 @@ export class MalformedFrames {
     const text =
       lead?.kind === 'cause' ? formatLabelledCause(lead, this.list.guessed.has(index)) : lead && formatEntry(lead)
     return { layout, assessment, lead, text: text ?? '' }
-  }
-
-  #specOf(index: number, bytes: Uint8Array): FrameSpec {
-    const spec = specOf(this.list, index, bytes)
-    return lacksSize(this.list, index, bytes) && !wasSentSo(this.list, index)
-      ? { ...spec, format: 'header+body' }
-      : spec
   }
 }
 

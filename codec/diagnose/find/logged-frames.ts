@@ -1,7 +1,7 @@
 /** The frames that a text describes: logged messages, entries of a request log, JSON Lines. They name their API. */
 import { EncodeError } from '../../bytes/encode-error.ts'
 import { decodePlain } from '../../frame/decode.ts'
-import type { Format, FrameSpec } from '../../frame/frame-spec.ts'
+import { type Format, type FrameSpec, hasHeader, isFrame } from '../../frame/frame-spec.ts'
 import { PendingByConnection } from '../../frame/pairing.ts'
 import { inTextOrder } from '../../input/model/claims.ts'
 import type { InputChunk, InputForm, ParsedInput } from '../../input/model/parsed-input.ts'
@@ -85,7 +85,7 @@ export class LoggedFrames {
       const correlationId = idRow < 0 ? undefined : Number(layout.value(idRow))
       let partner = ownRequests.get(entry)
       if (side === 'request' && answered.has(entry)) ownRequests.set(entry, index)
-      else if (frame.format === undefined && partner === undefined) {
+      else if (hasHeader(spec) && partner === undefined) {
         const request = this.#match(frame, index, correlationId)
         partner = request?.index
         if (frame.apiKey < 0 && request) {
@@ -136,7 +136,7 @@ function specOf(
   return {
     // A hole before the first byte can only be a missing size. One at the end is the rest of a truncated line.
     format: format ?? (holes[0]?.at === 0 ? 'header+body' : 'size+header+body'),
-    ...((format === undefined || format === 'body') && { side }),
+    ...((format === undefined || isFrame({ format })) && { side }),
     ...(apiKey >= 0 && { apiKey, version }),
     ...(leftOut.length > 0 && { hasStandIns: true }),
     ...(holes.length > 0 && { holes: holes.filter(({ at }) => at > 0 && at < bytes.length) }),

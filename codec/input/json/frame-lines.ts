@@ -9,6 +9,7 @@ import { visibleText } from '../../bytes/visible-text.ts'
 import { judgeUnfinished } from '../../frame/unfinished-frame.ts'
 import { decodeAs } from '../../frame/decode.ts'
 import type { Format } from '../../frame/frame-spec.ts'
+import { startsWithHeader } from '../../frame/omitted-size.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { parseExactJson } from '../../message/exact-json.ts'
 import type { InputChunk, InputContext, InputHole } from '../model/parsed-input.ts'
@@ -138,7 +139,7 @@ function readListed(line: Line): InputChunk | undefined {
   if (!bytes || !isInt16OrNull(apiKey) || !isInt16OrNull(version)) return undefined
   // Earlier releases of the page saved a token as a request of API -1.
   const isToken = dir === 'request' && apiKey === -1 && apiName === undefined && bytes.length === int32At(bytes, 0) + 4
-  const format = FORMATS.get(isToken ? 'SaslRawToken' : apiName)
+  const format = FORMATS.get(isToken ? 'SaslRawToken' : apiName) ?? (omitsSize(line, bytes) ? 'header+body' : undefined)
   const isTraffic = dir === 'request' || dir === 'response'
   if (!isTraffic && format === undefined) return undefined
   const holes = readHoles(line, bytes.length)
@@ -162,6 +163,13 @@ function readListed(line: Line): InputChunk | undefined {
     },
     ...readContext(line),
   }
+}
+
+/** A frame with endpoints was sent as it is. One with gaps has a gap in place of its size. */
+function omitsSize({ dir, apiKey, version, correlationId, client, complete }: Line, bytes: Uint8Array): boolean {
+  if (client !== undefined || complete === false) return false
+  if (dir === 'response') return typeof correlationId === 'number' && startsWithHeader(bytes, correlationId)
+  return dir === 'request' && isInt16(apiKey) && isInt16(version) && startsWithHeader(bytes, (apiKey << 16) | version)
 }
 
 const isInt16OrNull = (value: unknown): value is number | null => value === null || isInt16(value)

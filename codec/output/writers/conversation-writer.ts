@@ -11,7 +11,7 @@ import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import type { CaveatCounts } from '../../conversation/coverage.ts'
 import { findFrameSecrets, learnSecrets, OPENS_ALL } from '../../conversation/frame-secrets.ts'
 import type { FrameSink, Gap } from '../../conversation/kafka-stream.ts'
-import { judgeListedSize } from '../../conversation/listed-size.ts'
+import { judgeListedSize, restoreSize } from '../../conversation/listed-size.ts'
 import { ConversationNotes } from '../../analysis/notes.ts'
 import { maskBytes } from '../../layout/secrets.ts'
 import { PcapngWriter } from '../../sources/capture/write-pcapng.ts'
@@ -380,7 +380,7 @@ export class ConversationWriter {
       this.#lines.write(index, bytes, gaps, secrets, position!, facts, mark)
       return
     }
-    const masked = maskBytes(bytes, secrets)
+    const masked = restoreSize(list, index, maskBytes(bytes, secrets), gaps)
     const hasWrongSize = judgeListedSize(list, index, bytes, gaps) === 'wrong-size'
     const connection = list.connections[list.connection(index)]!
     const time = list.start + list.time(index)
