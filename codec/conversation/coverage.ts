@@ -72,6 +72,11 @@ const CAVEATS = {
     'mark of what the file lacks is unreadable, so findings can be wrong',
     'marks of what the file lacks are unreadable, so findings can be wrong',
   ],
+  'overlapping-file': [
+    'skipped',
+    'capture overlaps an earlier one and is listed after it, so findings can be wrong',
+    'captures overlap earlier ones and are listed after them, so findings can be wrong',
+  ],
   'schema-file': ['skipped', 'file is not a readable schema', 'files are not readable schemas'],
 } as const satisfies Record<string, readonly [Kind, string, string]>
 
@@ -122,23 +127,33 @@ export function measureCoverage(list: FrameList | undefined, ...more: readonly C
   }
 }
 
+const ADVICE: Partial<Record<Caveat, string>> = {
+  'truncated-packet': 'Capture with "tcpdump -s 0".',
+  'overlapping-file': 'Interleave the files with mergecap.',
+}
+
 function formatCounts(label: string, counts: CoverageCounts): string[] {
   const caveats = Object.entries(CAVEATS).flatMap(([reason, [, one, many]]) => {
     const count = counts[reason as Caveat]
     return count === undefined ? [] : formatCount(count, one, many)
   })
   const clauses = [...caveats, ...listSkipped(counts)]
-  const advice = 'truncated-packet' in counts ? ' Capture with "tcpdump -s 0".' : ''
-  return clauses.length === 0 ? [] : [`${label}: ${clauses.join('; ')}.${advice}`]
+  const advice = Object.entries(ADVICE).flatMap(([reason, text]) => (reason in counts ? text : []))
+  return clauses.length === 0 ? [] : [[`${label}: ${clauses.join('; ')}.`, ...advice].join(' ')]
 }
 
-/** Up to six lines; none if everything was read and nothing was guessed. */
+/** Up to seven lines; none if everything was read and nothing was guessed. */
 export function describeCoverage({ truncated, encrypted, corrupt, guessed, skipped, strays }: Coverage): string[] {
-  const { 'omitted-exchange': omitted, 'text-line': textLines = 0, ...others } = skipped
-  const saved = omitted === undefined ? {} : { 'omitted-exchange': omitted }
+  const {
+    'omitted-exchange': omitted,
+    'overlapping-file': overlapping,
+    'text-line': textLines = 0,
+    ...others
+  } = skipped
   const otherLines = Math.max(0, textLines - (strays?.withoutFrame ?? 0))
   return [
-    ...formatCounts('This is a saved part of a recording', saved),
+    ...formatCounts('This is a saved part of a recording', { 'omitted-exchange': omitted }),
+    ...formatCounts('Not in time order', { 'overlapping-file': overlapping }),
     ...formatCounts('Not fully read', truncated),
     ...formatCounts('Corrupt', corrupt),
     ...formatCounts('Guessed', guessed),

@@ -92,6 +92,7 @@ export class CaptureReader implements PacketSink {
   #joinFile(time: number): void {
     const last = this.#origin.time
     if (this.#fileStart !== undefined && time < last && (time <= this.#fileStart || last - time > MAX_OVERLAP_US)) {
+      this.#list.addCaveat('overlapping-file')
       this.#tcp.end(last)
       this.#tcp = this.#newReassembler()
     }
