@@ -1,6 +1,7 @@
 /** `wirescope frames`: every frame of captures, logs and other files, as exchanges or as JSON Lines. */
 import {
   CONVERSATION_FORMATS,
+  describeUnsavedFailures,
   FrameList,
   hasUnreadableInput,
   loadCodecs,
@@ -106,6 +107,7 @@ async function frames(args: Arguments, io: Io): Promise<number> {
   progress.clear()
   noteCoverage(io, list, writer.caveats, supply.caveats)
   for (const note of writer.listNotes(supply.advice, TOPIC_NAME_ADVICE)) io.note(note)
+  if (format === 'jsonl') for (const note of describeUnsavedFailures(list.connections)) io.note(note)
   if (list.length === 0) io.note('The input has no Kafka frame.')
   return hasUnreadableInput(list.skipped) || list.connections.length === 0 ? EXIT.broken : supply.status
 }

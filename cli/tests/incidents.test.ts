@@ -348,6 +348,16 @@ it('takes a resend after a lost response for a retry, and not for a duplicate', 
   expect((await summaryOf('lost-response')).findings.map(({ code }) => code)).toEqual(['closed-by-broker', 'retries'])
 })
 
+it.each([
+  ['coordinator-dies', 'jsonl', true],
+  ['certificate-expired', 'jsonl', true],
+  ['coordinator-dies', 'pcapng', false],
+  ['lost-response', 'jsonl', false],
+])('says whether %s as %s lacks failed connections', async (name, format, lacksAny) => {
+  const { notes } = await runWith(['frames', '-f', format], read(name))
+  expect(/lack \d+ failed connection/.test(notes)).toBe(lacksAny)
+})
+
 it("takes a proxy's copy of a request for no retry", async () => {
   const { out } = await runWith(['frames', '--filter=retry Produce client=retry-producer'], read('six-stories'))
   expect(out.trim().split('\n')).toEqual([expect.stringMatching(/:21531 .* Retry after no response/)])

@@ -1,4 +1,5 @@
 /** What findings need to know about a connection, and its frames do not show. A saved capture has it in its marks. */
+import { formatCount } from '../bytes/quantities.ts'
 import { addGap, type Connection, type TlsFailure } from '../net/byte-stream.ts'
 
 export interface ConnectionFacts {
@@ -48,4 +49,13 @@ export function listFramelessConnections(
     tls?.failure !== undefined || (protocol === 'tls' && isSilent === true)
   const brokers = new Set(connections.filter((one) => hasFrames(one) || hasFailedTls(one)).map(serverOf))
   return connections.filter((one) => !hasFrames(one) && (one.failure !== undefined || brokers.has(serverOf(one))))
+}
+
+/** For a file of JSON Lines, which has only frames. Empty unless one of these connections failed. */
+export function describeUnsavedFailures(connections: readonly Connection[]): string[] {
+  const count = connections.filter(({ failure, tls }) => failure ?? tls?.failure).length
+  if (count === 0) return []
+  return [
+    `The JSON Lines lack ${formatCount(count, 'failed connection')}, so their findings can differ. To keep these, save as pcapng.`,
+  ]
 }

@@ -21,11 +21,13 @@ const fileOf = (name: string, bytes = bytesOf(name)): File => new File([bytes], 
 
 class Page {
   readonly states: ConversationState[] = []
+  readonly warnings: string[] = []
   rows: readonly ConversationRow[] = []
   map = new Uint8Array()
   overview: OverviewData | undefined
   readonly reader = new ConversationReader((reply: ConversationReply) => {
     if ('state' in reply) this.states.push(reply.state)
+    else if ('warning' in reply) this.warnings.push(reply.warning)
     else if ('rows' in reply) this.rows = reply.rows
     else if ('overview' in reply) this.overview = reply.overview
     else if ('map' in reply) this.map = Uint8Array.from(reply.map)
@@ -148,6 +150,10 @@ it('says what a client could not reach, as a row, and in no remark beside its fi
   const failuresOf = (all: typeof rows) =>
     all.filter(({ kind }) => kind === 'failure').map((row) => ({ ...row, time: 0 }))
   expect(failuresOf(await again.filtered(''))).toEqual(failuresOf(rows))
+  expect(page.warnings).toEqual([])
+  await page.filtered('')
+  await page.reader.export('jsonl')
+  expect(page.warnings).toEqual([expect.stringMatching(/^The JSON Lines lack \d+ failed connections/)])
 })
 
 it('remarks on a refused connection that no finding shows', async () => {

@@ -1,6 +1,7 @@
 /** Reads frames of a conversation again, and writes them to a blob. */
 import {
   ConversationWriter,
+  describeUnsavedFailures,
   framesOf,
   isFirst,
   sidesOf,
@@ -91,6 +92,7 @@ export async function exportFrames(
   }
   omitBefore(options.end)
   for (const connection of failures) writer.attempt(connection)
+  if (options.format === 'jsonl') describeUnsavedFailures(failures).forEach((text) => options.onWarning(text))
   writer.end()
   flush()
   return new Blob(parts)
