@@ -105,6 +105,16 @@ describe('a produced record', () => {
     expect(outcomes).toEqual(['aborted'])
   })
 
+  it('follows its marker if its own EndTxn was not captured', async () => {
+    const marker = await markerAt(1, true)
+    const outcomes = await outcomesOf((link) => {
+      write(link)
+      read(link, [first, marker])
+      init(link)
+    })
+    expect(outcomes).toEqual(['committed', 'committed'])
+  })
+
   it('is not decided by the same producer id in another cluster', async () => {
     const outcomes = await outcomesOf((east, scene) => {
       const west = scene.connect('shop', 2)

@@ -91,24 +91,24 @@ export class TransactionEndings {
     if (producerId === undefined || batch.isControl) return undefined
     const header = this.#batches.open(batch.bytes, 0, batch.bytes.length)
     header.next()
-    const endings = this.#producers.get(this.#producerKey(frame, producerId))
-    const produced = frame.spec.apiKey === API.Produce ? toSending(frame, header) : undefined
-    let decision = produced && endings?.decide(produced)
-    if (decision) return decision
-    let hasSign = produced !== undefined && endings?.hasAnswer(produced.frame) === true
+    const partitions = this.#listPartitions(frame, data)
+    let hasSign = false
+    // The log comes first: an EndTxn on a connection that was not captured makes a later one seem to decide.
     if (offset !== null)
-      for (const partition of this.#listPartitions(frame, data)) {
-        decision = partition.decide(producerId, offset, addToLong(offset, header.lastOffsetDelta + 1))
+      for (const partition of partitions) {
+        const decision = partition.decide(producerId, offset, addToLong(offset, header.lastOffsetDelta + 1))
         if (decision) return decision
         hasSign ||= partition.producers.get(producerId)?.markerAfter(offset) !== undefined
       }
-    if (!produced && endings)
-      for (const { producers } of this.#listPartitions(frame, data)) {
-        const sending = producers.get(producerId)?.findSending(header.producerEpoch, header.baseSequence)
-        decision = sending && endings.decide(sending)
-        if (decision) return decision
-        hasSign ||= sending !== undefined && endings.hasAnswer(sending.frame)
-      }
+    const endings = this.#producers.get(this.#producerKey(frame, producerId))
+    const findSending = ({ producers }: PartitionEndings): Sending | [] =>
+      producers.get(producerId)?.findSending(header.producerEpoch, header.baseSequence) ?? []
+    const sendings = frame.spec.apiKey === API.Produce ? [toSending(frame, header)] : partitions.flatMap(findSending)
+    for (const sending of sendings) {
+      const decision = endings?.decide(sending)
+      if (decision) return decision
+      hasSign ||= endings?.hasAnswer(sending.frame) === true
+    }
     this.#unknown.add(producerId)
     return hasSign ? 'unproven' : 'open'
   }
