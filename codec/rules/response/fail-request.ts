@@ -1,6 +1,7 @@
 /**
  * The response to a request that fails: an error code, the request's correlation id and subjects, and no results. The error
- * is the one that the verdict predicts, or else a typical one. It is the mirror rule in reverse. What only a broker knows, such as the list of brokers, comes from the example.
+ * is the one that the verdict predicts, or else a typical one. It is the mirror rule in reverse. What only a broker
+ * knows, such as the list of brokers, comes from the example.
  */
 import { API, apiName } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'

@@ -2,6 +2,7 @@
 import { maxBy, unique } from '../../../bytes/lists.ts'
 import { API, ERROR } from '../../../catalog/api-keys.ts'
 import { formatDuration, formatNames } from '../../../bytes/quantities.ts'
+import { COORDINATOR_TOPICS } from '../../../nested/field-formats.ts'
 import type { SharedAddress } from '../../model/brokers.ts'
 import type { ClusterModel } from '../../model/model.ts'
 import { fieldPath } from '../../model/observed.ts'
@@ -120,8 +121,6 @@ export const adviseOnReplicas = (offline: readonly Partition[]): string =>
   offline.some(({ replicas }) => replicas?.length === 1)
     ? ' With more than one replica, another broker could take over.'
     : ''
-
-const COORDINATOR_TOPICS = ['__consumer_offsets', '__transaction_state', '__share_group_state']
 
 function describeOffline({ list }: ClusterModel, all: readonly Offline[]): RuleResult {
   const longest = maxBy(all, offlineFor)
