@@ -18,22 +18,30 @@ export class Clusters {
   readonly #advertised = new Map<string, string>()
   /** For brokers that are listed by host name, which a capture lacks. Undefined for a client of several clusters. */
   readonly #byClient = new Map<string, string | undefined>()
-  /** The results of `find` since the latest Metadata response. */
+  /** The results of `find` since Metadata last had news. */
   readonly #found = new Map<number, string | undefined>()
 
   /** Call it for a Metadata response. Before v2, that has no cluster id. */
   learn(connection: Connection, id: string | undefined, addresses: readonly string[]): void {
-    if (!id && this.find(connection) !== undefined) return
-    this.#found.clear()
-    if (!id) return setBounded(this.#advertised, addressOf(connection), FIRST_CLUSTER)
+    if (!id) return this.#learnWithoutId(connection)
     this.#first ??= id
     this.#hasSeveral ||= id !== this.#first
-    const [key, client] = [this.keyOf(id), clientOf(connection)]
+    const key = this.keyOf(id)
+    const newAddresses = addresses.map(normaliseAddress).filter((address) => this.#advertised.get(address) !== key)
+    if (newAddresses.length === 0 && this.#byConnection.get(connection.index) === key) return
+    this.#found.clear()
     setBounded(this.#byConnection, connection.index, key)
     setBounded(this.#byAddress, addressOf(connection), key)
-    for (const address of addresses) setBounded(this.#advertised, normaliseAddress(address), key)
+    for (const address of newAddresses) setBounded(this.#advertised, address, key)
+    const client = clientOf(connection)
     const hasOthers = this.#byClient.has(client) && this.#byClient.get(client) !== key
     setBounded(this.#byClient, client, hasOthers ? undefined : key)
+  }
+
+  #learnWithoutId(connection: Connection): void {
+    if (this.find(connection) !== undefined) return
+    this.#found.clear()
+    setBounded(this.#advertised, addressOf(connection), FIRST_CLUSTER)
   }
 
   enter(connection: Connection): void {
