@@ -2,7 +2,7 @@
 // @ts-check
 import { createHash } from 'node:crypto'
 
-/** @typedef {{ status: number | string, stdout: string }} Run a run that was killed has its signal as status */
+/** @typedef {{ status: number | string, stdout: string }} Run the status can also be `timeout` or `crash` */
 /** @typedef {Record<string, readonly string[]>} Result one line for each item, by aspect */
 
 const MAX_SHOWN_ITEMS = 4

@@ -1,15 +1,13 @@
 /** `npm run regressions`: runs the CLI of this checkout and of another on the same inputs, and lists what differs. */
 // @ts-check
-import { spawn, spawnSync } from 'node:child_process'
-import { once } from 'node:events'
+import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, rmSync, statSync } from 'node:fs'
-import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { constants, gunzipSync } from 'node:zlib'
 import { listFolder } from '../../cli/process/folders.mjs'
+import { CliProcess } from './cli-process.mjs'
 import { listDifferences, readResult } from './results.mjs'
 
 const USAGE = `Usage: npm run regressions -- OTHER_CHECKOUT [FOLDER | FILE]... [--no-generated]
@@ -21,8 +19,6 @@ Exits with 1 if an input differs.`
 const ROOT = fileURLToPath(new URL('../../', import.meta.url))
 const GENERATED = join(ROOT, '.cache/generated-texts')
 const FORMATS = { decode: 'json', frames: 'jsonl', summary: 'json' }
-/** Ends a run that hangs, which then differs by its signal. */
-const TIMEOUT_MS = 300_000
 const PROGRESS_INTERVAL = 100
 /** Captures and log segments have a zero byte within this length. */
 const HEAD_LENGTH = 512
@@ -34,35 +30,30 @@ if (values.help) {
   process.exit(0)
 }
 if (other === undefined) fail(USAGE)
-const [otherCli, thisCli] = [findCli(other), findCli(ROOT)]
+const [otherCli, thisCli] = [new CliProcess(findCli(other)), new CliProcess(findCli(ROOT))]
 const inputs = [...paths.flatMap(listFiles), ...(values['no-generated'] ? [] : generateTexts())]
 if (inputs.length === 0) fail('There is no input to compare.')
 
-const queue = [...inputs]
-let [doneCount, differentCount] = [0, 0]
-await Promise.all(Array.from({ length: availableParallelism() }, compareQueued))
+let differentCount = 0
+for (const [index, input] of inputs.entries()) {
+  const differences = listDifferences(...(await Promise.all([resultOf(otherCli, input), resultOf(thisCli, input)])))
+  if (differences.length > 0) {
+    differentCount++
+    console.log([input, ...differences].join('\n  '))
+  }
+  if ((index + 1) % PROGRESS_INTERVAL === 0) console.error(`${index + 1} of ${inputs.length} inputs compared`)
+}
+otherCli.close()
+thisCli.close()
 console.log(`${differentCount} of ${inputs.length} inputs differ`)
 process.exitCode = differentCount === 0 ? 0 : 1
 
-async function compareQueued() {
-  for (let input = queue.shift(); input !== undefined; input = queue.shift()) {
-    const differences = listDifferences(await resultOf(otherCli, input), await resultOf(thisCli, input))
-    if (differences.length > 0) {
-      differentCount++
-      console.log([input, ...differences].join('\n  '))
-    }
-    if (++doneCount % PROGRESS_INTERVAL === 0) console.error(`${doneCount} of ${inputs.length} inputs compared`)
-  }
-}
-
-/** @param {string} cli @param {string} input @returns {Promise<import('./results.mjs').Result>} */
+/** @param {CliProcess} cli @param {string} input @returns {Promise<import('./results.mjs').Result>} */
 async function resultOf(cli, input) {
   let result = {}
   for (const command of /** @type {const} */ ([isText(input) ? 'decode' : 'frames', 'summary'])) {
-    const args = [cli, command, '--format', FORMATS[command], '--', input]
-    const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'ignore'], timeout: TIMEOUT_MS })
-    const [stdout, [status, signal]] = await Promise.all([text(child.stdout), once(child, 'close')])
-    result = { ...result, ...readResult(command, { status: status ?? signal, stdout }) }
+    const run = await cli.run([command, '--format', FORMATS[command], '--', input])
+    result = { ...result, ...readResult(command, run) }
   }
   return result
 }
