@@ -11,6 +11,8 @@ const REQUEST = '00000028000c00040000000d000b62696c6c696e672d737663000862696c6c6
 const RESPONSE = '0000000c0000000d0000000000001b00'
 const PREFIX = '2025-10-09 08:53:20,123 DEBUG '
 
+const SSH_KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f me@host'
+
 const STARTS = ['db', 'DB', 'CA', 'EC', 'feed', 'be', 'f5', '10', '200', 'cafe', 'dead', 'facade', 'add', 'retry']
 const JOINTS = [' ', ': ', ' - ']
 const ENDS = [
@@ -75,6 +77,10 @@ describe.each(['hex', 'hex with spaces', 'Python bytes'])('a line of another pro
     "got b'ok'",
     "unknown member b'member-1-abcdef' in group b'billing'",
     "redis GET b'cache:user:42' took 3 ms",
+    "method b'POST' is not allowed",
+    'lottery 12 17 23 42',
+    'the count is written as 00 00 00 01',
+    SSH_KEY,
   ]
 
   it.each([1, 3])('changes none of %i exchanges', async (count) => {
@@ -86,7 +92,42 @@ describe.each(['hex', 'hex with spaces', 'Python bytes'])('a line of another pro
   })
 })
 
+describe.each([
+  ['with padding', REQUEST],
+  ['without padding', '0000000b0012000000000001000168'],
+])('a frame in base64 %s', (_, hex) => {
+  it.each(['v1.2.3', 'done', 'OK', '200', 'KeyError', 'README.md', SSH_KEY])('is not changed by %j', async (line) => {
+    const written = Buffer.from(hex, 'hex').toString('base64')
+    expect(await readHex(`${written}\n${line}`)).toEqual([hex])
+    expect(await readHex(`${written}\n${line}\n${written}`)).toEqual([hex, hex])
+  })
+})
+
+it.each(['hex', 'Python bytes'])('takes a logged name beside %s for a value only if it is labelled', async (form) => {
+  const log = (line: string): string => `${WRITERS[form]!(hexDecode(REQUEST)!)}\n${line}`.replace(/^/gm, PREFIX)
+  expect(await readHex(log("user b'alice' logged in"))).toEqual([REQUEST])
+  expect(await readHex(log("got b'alice'"))).toEqual([REQUEST, '616c696365'])
+})
+
+it('keeps the reply of an HTTP server below a request', async () => {
+  const text = `${WRITERS['Python bytes']!(hexDecode(REQUEST)!)}\nreceived b'HTTP/1.1'`
+  expect(await readHex(text)).toEqual([REQUEST, '485454502f312e31'])
+})
+
+it('keeps a last row that completes a frame, although words follow it', async () => {
+  const frame = '0000000c0000000d000000000000001b'
+  expect(await readHex(`sent ${frame.slice(0, -2)}\n1b (16 bytes)`)).toEqual([frame])
+})
+
+it('joins the strings of an expression, although the size leaves out the last', async () => {
+  const head = '0000000a00120000000000010005'
+  const text = `request = (\n  b'${head.replace(/../g, '\\x$&')}'\n  b'hello'\n)`
+  expect(await readHex(text)).toEqual([`${head}68656c6c6f`])
+})
+
 it.each([
+  ['then came 15 03 03 00', '15030300'],
+  ['I read 00 00 00 10', '00000010'],
   ['then came 15 03 03 00 02 02 50', '15030300020250'],
   ['ciphertext bytes 9f86d081884c7d659a2feaa0', '9f86d081884c7d659a2feaa0'],
 ])('keeps the bytes of %j beside whole frames', async (line, hex) => {

@@ -31,6 +31,7 @@ import {
 import { isProven, MIN_FRAME_BYTES, resemblesFrame, ZERO_BYTES } from '../proof/proof.ts'
 import { isLabelledAsBytes, isLabelledAsValue } from '../proof/not-bytes.ts'
 import { hasSmallIntegers, isText, looksSerialised } from '../proof/looks-random.ts'
+import { isForeignReply } from '../prose/false-sizes.ts'
 import { isStructured, MAX_MIXED_LENGTH, MAX_PARTS } from './rank-readings.ts'
 import { alternativesTo, readBytes } from './read-bytes.ts'
 import { mergeOnce } from './repeats.ts'
@@ -80,7 +81,7 @@ function withoutWordsOfSentences(source: SourceText, reading: Reading): Reading 
     const { bytes } = chunk
     const { start, end } = extentOf(chunk)
     const hasEscapes = source.text.slice(start, end).includes('\\')
-    if (hasEscapes || !hasWordsAround(source, chunk)) return true
+    if (hasEscapes || !hasWordsAround(source, chunk) || isForeignReply(bytes)) return true
     // Python prints any name as bytes.
     if (form === 'quoted-string') return isLabelledAsValue(source.text, start) || isLoggedValue(source, chunk, form)
     if (isLabelledAsBytes(source.text, start)) return true

@@ -85,6 +85,7 @@ export const readBrokenBase64: FormReader = (source) => {
   const { start, end } = wholeRange(source.text)
   const at = findTypoInBase64(source.text, start, end)
   if (at < 0 || !isInside(source.text, at) || LABEL.test(source.text.slice(start, at + 1))) return undefined
+  if (isWordBelowFrames(source, start, source.lineAt(at))) return undefined
   const details = { expected: 'base64', actual: source.text[at]!, form: 'base64' as const }
   return problemAt(source, 'base64-character', { start: at, end: at + 1 }, details)
 }
@@ -122,6 +123,7 @@ function readWords(source: SourceText, names: boolean, isForced = false): Reader
     if ('problem' in outcome) continue
     if (!names && isId(text, start, at) && !isProven(outcome.sink.view())) continue
     if (!names && !isForced && isAccessToken(source, start, outcome.sink.view())) continue
+    if (!isForced && isSshKey(outcome.sink.view())) continue
     if (
       !isNamed &&
       text[at - 1] !== '=' &&
@@ -138,6 +140,10 @@ function readWords(source: SourceText, names: boolean, isForced = false): Reader
   skips.add(end, text.length, 'prose')
   return { form: urlSafe ? 'base64url' : 'base64', chunks, skipped: skips.list() }
 }
+
+/** A public key is strings behind int32 lengths, as frames are. The first one names its algorithm (RFC 4253, 6.6). */
+const isSshKey = (bytes: Uint8Array): boolean =>
+  bytes[0] === 0 && /^(?:sk-)?(?:ssh|ecdsa)-/.test(String.fromCharCode(...bytes.subarray(4, 13)))
 
 /** Kafka prints the ids of topics and clusters as 22 characters without padding. */
 const UUID_LENGTH = 22
@@ -178,6 +184,7 @@ function endOfLines(source: SourceText, start: number): number {
     const from = skipSpace(text, source.lineStart(line), source.lineEnd(line))
     const to = endOfWord(text, from)
     if (to === from || to - from > width || !isLast(source, line, to) || startsHex(text, from)) break
+    if (to - from < width && isWordBelowFrames(source, start, line)) break
     end = to
     if (to - from < width || text.charCodeAt(to - 1) === PADDING) break
   }
@@ -227,6 +234,7 @@ function isOneBlock(source: SourceText, start: number, end: number): boolean {
     // All lines except the last have the same length where an encoder broke them.
     if (isLast || (width > 0 && to - from > width)) return false
     isLast = to - from < width
+    if (isLast && isWordBelowFrames(source, start, line)) return false
     width = width === 0 ? to - from : width
   }
   return end > start
@@ -239,6 +247,13 @@ function areFramesIn(text: string, start: number, end: number): boolean {
   const outcome = decodeBase64(text, start, end)
   return 'sink' in outcome && areFrames(outcome.sink.view())
 }
+
+/** Such as `done`, `OK`, `KeyError` or `v1.2.3`. A further frame begins with zeros, and other base64 mixes the cases. */
+const PLAIN_WORD = /^(?!AA)(?:[A-Z]?[^A-Z=]+(?:[A-Z][a-z]{2,})*|[^a-z=]+|\w+\.[a-z]+)$/
+
+/** Whole frames end with their line, although the letters of the next are base64 digits too. */
+const isWordBelowFrames = (source: SourceText, start: number, line: number): boolean =>
+  PLAIN_WORD.test(source.line(line).trim()) && areFramesIn(source.text, start, source.lineStart(line))
 
 /** Not hexadecimal, not a word or a path: characters of several kinds, or many zero bytes, or padding, or whole frames. */
 function looksEncoded(text: string, start: number, end: number, minLength: number): boolean {

@@ -1,5 +1,6 @@
 /** Numbers in a message that a program read as a size, and that are really the first four bytes of another protocol. */
 import { hexEncode } from '../../bytes/hex.ts'
+import { int32At } from '../../bytes/numbers.ts'
 import type { Range } from '../../bytes/range.ts'
 import { RECORD_TYPE_NAMES } from '../../net/tls/record-splitter.ts'
 import type { SizeMeaning } from '../model/understood.ts'
@@ -35,6 +36,13 @@ function sizeMeaning(size: number): SizeMeaning | undefined {
   if (bytes.some((byte) => (byte < 0x20 && byte !== 0x0a && byte !== 0x0d) || byte > 0x7e)) return undefined
   return { protocol: STARTS[text] ?? 'text', text, hex }
 }
+
+/** The names of HTTP's methods are ordinary words too, so only what a server says first counts. */
+const OF_SERVERS: readonly (SizeMeaning['protocol'] | undefined)[] = ['http', 'tls', 'ssh', 'amqp']
+
+/** Whether bytes begin like the reply of a server that is no broker. */
+export const isForeignReply = (bytes: Uint8Array): boolean =>
+  bytes.length >= 4 && OF_SERVERS.includes(sizeMeaning(int32At(bytes, 0))?.protocol)
 
 const LARGE_NUMBER = /(?<![\w.-])\d{8,10}(?![\w-]|\.\d)/g
 /** Words that mark a number beside them as a size. */

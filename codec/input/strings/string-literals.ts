@@ -237,12 +237,13 @@ function withNeighbours(
   return all.filter((literal) => included.has(literal))
 }
 
-/** Whether one string is a whole frame, and the other has no escape and is on another line, without an operator. */
+/** Whether one string is a whole frame, and the other has no escape and is on another line, in no expression with it. */
 function isBesideFrame(source: SourceText, above: QuotedLiteral, below: QuotedLiteral): boolean {
   const { text } = source
   const isPlain = (literal: QuotedLiteral): boolean => isPlainText(text, literal)
   const other = isPlain(below) ? above : isPlain(above) ? below : undefined
   if (!other || !/^[^+.&\\]*\n[^+.&\\]*$/.test(text.slice(above.end, below.start))) return false
+  if (matchAt(EXPRESSION_END, text, below.end)) return false
   const sink = readChain(source, [other], 'utf8', 'quoted-string')
   return !('problem' in sink) && areFrames(sink.view())
 }
