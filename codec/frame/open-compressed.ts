@@ -1,11 +1,12 @@
 /** Opens the compressed content of batches, wrapper messages and telemetry. */
 import { Layout } from '../layout/layout.ts'
 import { compressedField, type CompressedField, isCompressed } from '../nested/compressed-field.ts'
+import { isBroken } from '../layout/problem.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import { Tape } from '../layout/tape.ts'
 import { noteStream, openCompressedRecords, type OpenOptions } from '../records/open-compressed.ts'
 import { formatCompressedSizes } from '../records/compressed-sizes.ts'
-import { decompress } from '../records/decompress.ts'
+import { decompress, loadCodecs } from '../records/decompress.ts'
 import type { NestedFormat } from '../nested/nested-format.ts'
 import { TELEMETRY } from '../nested/protobuf/telemetry.ts'
 import { openedLike } from './nested-formats.ts'
@@ -86,6 +87,9 @@ export async function openAllCompressed(frame: Layout, { limit, onLimit }: OpenA
       layouts.push(await openCompressed(layout, row, limit === undefined ? {} : { limit }))
     }
   }
+  // Undecoded bytes can hold compressed records too, and are masked while their codec is not loaded.
+  const isBrokenFrame = frame.problems.some(({ severity }) => isBroken(severity))
+  if (isBrokenFrame && (frame.subject.findCompressedSecrets?.(frame).length ?? 0) > 0) await loadCodecs()
   return layouts
 }
 
