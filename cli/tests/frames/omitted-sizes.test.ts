@@ -22,7 +22,7 @@ const linesOf = (jsonl: string) =>
   jsonl
     .trim()
     .split('\n')
-    .map((line) => JSON.parse(line))
+    .map((line) => JSON.parse(line) as Record<string, unknown>)
     .map(({ dir, apiName, version, request, problems, errors }) => ({
       dir,
       apiName,
@@ -39,13 +39,13 @@ describe.each([1, 3, 500])('%i exchanges without sizes', (count) => {
     linesOf((await runWith(['frames', '-f', 'jsonl', ...args], input)).out)
 
   it('have no problems, and a filter sees their fields', async () => {
-    const expected = await list(sized!)
+    const expected = await list(sized)
     expect(expected).toHaveLength(2 * count)
-    expect(await list(unsized!, '--filter', 'GenerationId=17 ErrorCode=27')).toEqual(expected)
+    expect(await list(unsized, '--filter', 'GenerationId=17 ErrorCode=27')).toEqual(expected)
   })
 
   it.each(['jsonl', 'pcapng', 'raw'])('are read back from %s', async (format) => {
-    const { bytes } = await runWith(['frames', '-f', format], unsized!)
-    expect(await list(bytes)).toEqual(await list(sized!))
+    const { bytes } = await runWith(['frames', '-f', format], unsized)
+    expect(await list(bytes)).toEqual(await list(sized))
   })
 })
