@@ -44,6 +44,20 @@ describe.each([
   })
 })
 
+it.each([saveAsCli, saveAsPage])('keeps the start of the capture, and the time of each handshake: %#', async (save) => {
+  const { list } = await openRecording(
+    await save(whole, 'pcapng', await select(whole, parseFilter('client=shipping-2'))),
+  )
+  const listOpenings = ({ connections }: Recording['list']) =>
+    connections
+      .filter(({ clientId }) => clientId === 'shipping-2')
+      .map(({ names, time }) => `${names.join()} ${time}`)
+      .sort()
+  expect(list.start).toBe(whole.list.start)
+  expect(list.connections[0]!.time).toBeGreaterThan(1e6)
+  expect(listOpenings(list)).toEqual(listOpenings(whole.list))
+})
+
 it('adds no line to JSON Lines', async () => {
   const lines = textOf(await saveAsCli(whole, 'jsonl', fetches))
     .trimEnd()

@@ -7,6 +7,13 @@ import { endpointsOf, portOf } from '../../net/byte-stream.ts'
 /** The JSON of a mark follows it. */
 export const MARK_PREFIX = 'Wirescope unseen: '
 
+/** The comment of a first packet that came this many microseconds after the start of the original capture. */
+export const formatLead = (micros: number): string => `Wirescope start v1: ${(micros / 1e6).toFixed(6)} s earlier`
+
+/** 0 for any other comment. */
+export const parseLead = (text: string): number =>
+  Math.round(Number(/^Wirescope start v1: (\d{1,9}\.\d{6}) s earlier$/.exec(text)?.[1] ?? 0) * 1e6)
+
 function parseJson(text: string): unknown {
   try {
     return JSON.parse(text)

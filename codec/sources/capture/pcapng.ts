@@ -1,8 +1,10 @@
 /** Reads pcapng files: blocks with a length at both ends. Interfaces and byte order can change within a file. */
+import { sumOf } from '../../bytes/lists.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { findRecord, readFileRecords, type RecordCheck } from '../file-records.ts'
 import type { FileSource, PacketFormat } from '../source.ts'
 import { captureForm } from './capture-form.ts'
+import { parseLead } from './capture-marks.ts'
 import { captureSource, damagedAt, truncatedAt } from './capture-source.ts'
 
 const SECTION = 0x0a0d0d0a
@@ -113,19 +115,22 @@ const FORMAT: PacketFormat = {
       if (uint32(bytes, at + 8) === TLS_KEY_LOG)
         capture.keys?.addLines(utf8Decode(bytes.subarray(at + 16, Math.min(at + 16 + uint32(bytes, at + 12), end))))
     }
+    const listComments = (bytes: Uint8Array, from: number, end: number): string[] =>
+      [...entriesIn(bytes, from, end)].flatMap(([type, value, last]) =>
+        type === COMMENT_OPTION ? utf8Decode(bytes.subarray(value, last)) : [],
+      )
     const readComments = (bytes: Uint8Array, from: number, end: number): void => {
-      for (const [type, value, last] of entriesIn(bytes, from, end))
-        if (type === COMMENT_OPTION) capture.addComment?.(utf8Decode(bytes.subarray(value, last)))
+      for (const comment of listComments(bytes, from, end)) capture.addComment?.(comment)
     }
-    /** Microseconds since the first packet. */
-    const timeOf = ({ unit, offset }: Interface, high: number, low: number): number => {
+    /** Microseconds since the start, which is `lead` before the first packet. */
+    const timeOf = ({ unit, offset }: Interface, high: number, low: number, lead: number): number => {
       // In seconds, as other programs do it, so that rounded times are the same as theirs.
       const now = (high * 2 ** 32 + low) * unit + offset
       const isWhole = unit === 1e-6
       if (first === undefined) {
-        first = now
+        first = now - lead / 1e6
         capture.hasStart = true
-        list.start = isWhole ? high * 2 ** 32 + low + offset * 1e6 : now * 1e6
+        list.start = (isWhole ? high * 2 ** 32 + low + offset * 1e6 : now * 1e6) - lead
       }
       // Whole microseconds need no rounding.
       return isWhole ? high * 2 ** 32 + low + offset * 1e6 - list.start : (now - first) * 1e6
@@ -162,10 +167,11 @@ const FORMAT: PacketFormat = {
         else if (type === STATISTICS) readComments(bytes, at + 20, limit - 4)
         else if (type === PACKET || type === OLD_PACKET) {
           const one = interfaces[type === PACKET ? uint32(bytes, at + 8) : uint16(bytes, at + 8)] ?? UNKNOWN_INTERFACE
-          time = timeOf(one, uint32(bytes, at + 12), uint32(bytes, at + 16))
           const start = at + 28
           const length = uint32(bytes, at + 20)
           const afterBytes = start + 4 * Math.ceil(length / 4)
+          const lead = first === undefined ? sumOf(listComments(bytes, afterBytes, limit - 4), parseLead) : 0
+          time = timeOf(one, uint32(bytes, at + 12), uint32(bytes, at + 16), lead)
           if (afterBytes < limit - 4) readComments(bytes, afterBytes, limit - 4)
           if (length > 0)
             capture.addPacket(
