@@ -3,6 +3,7 @@ import { ERROR } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
 import { headerVersionOf } from '../frame/header.ts'
 import type { Layout } from '../layout/layout.ts'
+import { ASTERISK } from '../layout/secrets.ts'
 import type { Severity } from '../layout/problem.ts'
 import type { Remark, RemarkCode } from './diagnosis.ts'
 import { byOffset, remarkOnRecords } from './record-remarks.ts'
@@ -42,7 +43,7 @@ export function remarksOn(layout: Layout, expectedId?: number, checksValues = tr
       words === 'sasl.salt' ||
       words === 'sasl.verifier' ||
       (role !== 'field' && (region === 'batch' || region === 'record'))
-    const isMasked = secret === true && !isPrecaution && hasContent(layout, row)
+    const isMasked = secret === true && !isPrecaution && hasClearContent(layout, row)
     if (isMasked) add(isUnvetted === true ? 'unvetted' : 'secret', isUnvetted === true ? 'info' : 'warning', row)
     if (checksValues && secret !== true && endsInControlBytes(layout, row)) add('control-bytes', 'warning', row)
     if (role !== 'field') continue
@@ -77,9 +78,11 @@ function findDueHeaderVersion({ subject }: Layout): number | undefined {
 }
 
 /** A null or empty string or byte array has only its length. */
-function hasContent(layout: Layout, row: number): boolean {
+/** False also for a secret that was masked when it was saved or shared. */
+function hasClearContent(layout: Layout, row: number): boolean {
   const content = layout.content(row)
-  return content === undefined ? layout.end(row) > layout.start(row) : Boolean(content?.length)
+  const bytes = content === undefined ? layout.bytes.subarray(layout.start(row), layout.end(row)) : content
+  return bytes?.some((byte) => byte !== ASTERISK) === true
 }
 
 /** Whether a string of a header or body is text with control bytes after it. Tabs and line breaks are ordinary in messages. */

@@ -199,7 +199,8 @@ it.each([
   ['00000000', 0],
   ['ffffffff', 0],
   ['0000000400610062', 1],
-])('calls AuthBytes %s a secret only if it has bytes', (field, count) => {
+  ['000000042a2a2a2a', 0],
+])('calls AuthBytes %s a secret only if it has bytes that are not masked', (field, count) => {
   const { remarks } = diagnose(resized(bytesOf(`000000000024000100000009000163${field}`)))
   expect(remarks.filter(({ code }) => code === 'secret')).toHaveLength(count)
 })
