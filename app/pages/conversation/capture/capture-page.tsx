@@ -14,6 +14,7 @@ import { storeFiles } from '../../../features/conversation/stored-files.ts'
 import { openFiles } from '../../../features/conversation/open-files.ts'
 import { isServedByCli } from '../../../routing/cli-assets.ts'
 import { usePageCommands } from '../../../routing/page-commands.ts'
+import { findBytesInUrl } from '../../../routing/bytes-in-url.ts'
 import type { Visit } from '../../../routing/router.ts'
 import { ShareUrl } from '../../../features/share/share-dialog.tsx'
 import { closeShare, useShare } from '../../../features/share/use-share.ts'
@@ -95,8 +96,10 @@ function MissingFile() {
 
 const SHARED_VIEW =
   'The link opens this tab with its filter. It does not contain the file, so the recipient is asked for the file unless it is a sample.'
-const SHARED_PASTE =
-  'The link opens this tab with its filter. If the text is not in the link, the recipient is asked for it.'
+const describeSharedPaste = (): string =>
+  findBytesInUrl(currentUrl().hash)
+    ? 'The link opens this tab with its filter, and contains the bytes.'
+    : 'The link opens this tab with its filter. It does not contain the frames, so also send the file that Save gives.'
 
 /** Windows that show either the list or the exchange. */
 const ONE_PART = '(max-width: 1023px)'
@@ -285,7 +288,7 @@ export function CapturePage({ visit, paste }: CapturePageProps) {
           </>
         )}
       </main>
-      {isSharing && <ShareUrl what={isPaste ? SHARED_PASTE : SHARED_VIEW} onClose={closeShare} />}
+      {isSharing && <ShareUrl what={isPaste ? describeSharedPaste() : SHARED_VIEW} onClose={closeShare} />}
     </div>
   )
 }

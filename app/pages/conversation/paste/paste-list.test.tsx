@@ -162,3 +162,10 @@ it('says that a long log has strays, and keeps a secret of its values masked', {
   await expectText('.paste-side', '20007')
   expect(textOf(find('.paste-side')) + textOf(find('[role=tree], [role=treegrid]'))).not.toContain('made-up-77')
 })
+
+it('says that the link to a pasted conversation lacks its frames', async () => {
+  await paste(REQUEST, '', RESPONSE, '', TOO_LARGE)
+  await openConversation()
+  await clickAndLoad(await screen.findByLabelText('Share'))
+  await expectText('.share-what', 'It does not contain the frames')
+})
