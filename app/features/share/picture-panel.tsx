@@ -33,6 +33,10 @@ const SWITCHES = [
 const findField = (fields: readonly Range[], value: Range | undefined): number =>
   value ? fields.findIndex(({ start, end }) => start < value.end && value.end <= end) : -1
 
+/** A record and its headers have fields of the same names. */
+const nameWithHeader = (name: string, path: string): string =>
+  (/\.headers\[\d+\]/.exec(path)?.[0].slice(1).concat('.') ?? '') + name
+
 export function PicturePanel({ subject }: { readonly subject: SharedFrame }) {
   const { layout, part, state } = subject
   const [look, setLook] = useState<PictureLook>('fields')
@@ -105,8 +109,8 @@ export function PicturePanel({ subject }: { readonly subject: SharedFrame }) {
           Highlight{' '}
           <select value={highlighted} onChange={({ target }) => setHighlighted(Number(target.value))}>
             <option value={-1}>None</option>
-            {fields.map(({ name, start }, i) => (
-              <option key={i} translate="no" value={i}>{`${name} (byte ${start})`}</option>
+            {fields.map(({ name, path, start }, i) => (
+              <option key={i} translate="no" value={i}>{`${nameWithHeader(name, path)} (byte ${start})`}</option>
             ))}
           </select>
         </label>
