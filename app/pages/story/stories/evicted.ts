@@ -85,7 +85,7 @@ const poll: Variant = {
       id: 'fewer',
       title: 'The fix: fewer records for each poll',
       note: 'shipping restarts with max.poll.records=1',
-      text: 'The Fetch still returns {fetched.response.recordCount:word} records, because `max.poll.records` is not sent to the broker. The consumer keeps them in memory, and each `poll()` returns one.',
+      text: 'The consumer now has `max.poll.records=1`, so each `poll()` returns one record. That setting is not sent to the broker: the Fetch still returns {fetched.response.recordCount:word} records, and the consumer keeps the others in memory.',
       arrows: { fetched: READ },
       bytes: [{ of: 'fetched.response', fields: ['recordCount'] }],
       explains: ['max.poll.records'],
