@@ -228,3 +228,14 @@ it.each([
   const { analysis } = await analyseCapture(toCapture(scene))
   expect(analysis.notes.model.transactions.all.get('t')?.state.value).toBe(state)
 })
+
+it.each(['pcapng', 'jsonl'])('calls no committed record aborted in a part without EndTxn, as %s', async (format) => {
+  const listOutcomes = async (file: Uint8Array) => {
+    const { out } = await runWith(['records', '-f', 'jsonl', '--filter', 'Produce'], file)
+    return [...out.matchAll(/"transaction":"(\w+)"/g)].map(([, outcome]) => outcome)
+  }
+  const whole = readFileSync('public/captures/stories/transaction.pcap.gz')
+  const { bytes } = await runWith(['frames', '-f', format, '--filter', 'Produce || InitProducerId'], whole)
+  expect((await listOutcomes(whole)).slice(0, 2)).toEqual(['committed', 'committed'])
+  expect((await listOutcomes(bytes)).slice(0, 2)).toEqual(['unknown', 'unknown'])
+})

@@ -17,7 +17,7 @@ export interface EndAttempt {
   /** From EndTxn v5 on, each transaction has an epoch of its own (KIP-890). */
   readonly namesTransaction: boolean
   /** Those on which an earlier EndTxn of the producer can be missing. */
-  readonly connections: readonly Connection[]
+  readonly connections: readonly Pick<Connection, 'gaps' | 'omitted'>[]
   answer: 'accepted' | 'refused' | undefined
 }
 
@@ -86,6 +86,9 @@ export class ProducerEndings {
   }
 }
 
+export const mayHideEnd = ({ apiKeys }: { readonly apiKeys: readonly number[] }): boolean =>
+  apiKeys.includes(API.EndTxn) || apiKeys.includes(-1)
+
 /** Whether lost packets, or the filter of a saved file, can hide an EndTxn between a time and this attempt. */
 function mayFollowUnseen({ connections, time }: EndAttempt, since: Micros): boolean {
   const during = <Gap extends { readonly from: Micros; readonly to: Micros }>(gaps: readonly Gap[] = []): Gap[] =>
@@ -94,8 +97,6 @@ function mayFollowUnseen({ connections, time }: EndAttempt, since: Micros): bool
       bisect(0, gaps.length, (i) => gaps[i]!.from <= time),
     )
   return connections.some(
-    ({ gaps, omitted }) =>
-      during(gaps).some(({ hidesFrames }) => hidesFrames) ||
-      during(omitted).some(({ apiKeys }) => apiKeys.includes(API.EndTxn) || apiKeys.includes(-1)),
+    ({ gaps, omitted }) => during(gaps).some(({ hidesFrames }) => hidesFrames) || during(omitted).some(mayHideEnd),
   )
 }

@@ -14,7 +14,7 @@ import { type Long, longAt } from '../../bytes/numbers.ts'
 import { addToLong, type Batch, listBatches, listRecords } from '../../records/walk-records.ts'
 import { Clusters } from './clusters.ts'
 import { PartitionEndings } from './partition-endings.ts'
-import { type Decision, type EndAttempt, ProducerEndings, type Sending } from './producer-endings.ts'
+import { type Decision, type EndAttempt, mayHideEnd, ProducerEndings, type Sending } from './producer-endings.ts'
 import type { PartitionData, ScannedFrame } from './scan-frame.ts'
 import type { TopicIndex } from './topic-index.ts'
 
@@ -138,16 +138,19 @@ export class TransactionEndings {
     const own = connectionOf(frame)
     const key = this.#producerKey(frame, producerId)
     if (!this.#producers.has(key)) this.#producers.set(key, new ProducerEndings())
-    const hasGaps = ({ clientId, gaps, omitted }: Connection): boolean =>
-      clientId === own?.clientId && (gaps ?? omitted) !== undefined
+    const hasGaps = ({ clientId, gaps }: Connection): boolean => clientId === own?.clientId && gaps !== undefined
+    // A restarted producer has other connections than its predecessor, and a saved part can lack those altogether.
+    const listPredecessors = (): EndAttempt['connections'] => [
+      ...(list?.connections.filter(hasGaps) ?? []),
+      ...(list?.omitted.filter(mayHideEnd).map((gap) => ({ omitted: [gap] })) ?? []),
+    ]
     const attempt = this.#producers.get(key)!.add({
       frame: index,
       time: list?.time(index) ?? 0,
       wanted: isInit ? undefined : committed === true ? 'committed' : 'aborted',
       epoch,
       namesTransaction: !isInit && (spec.version ?? 0) >= FIRST_END_TXN_WITH_OWN_EPOCH,
-      // A restarted producer has other connections than its predecessor.
-      connections: isInit ? (list?.connections.filter(hasGaps) ?? []) : own ? [own] : [],
+      connections: isInit ? listPredecessors() : own ? [own] : [],
       answer: isInit ? 'accepted' : undefined,
     })
     if (isInit) this.#noteNews(producerId)
