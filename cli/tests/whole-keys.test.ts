@@ -100,7 +100,7 @@ it('does not give a broker without a cluster id to the cluster that has its topi
   ])
 })
 
-it('keeps the groups of one name in two clusters apart', () => {
+it('keeps the groups of one name in two clusters apart', async () => {
   const scene = new Scene()
   const members = ['east', 'west'].map((memberId, i) => ({ memberId, link: scene.connect(memberId, i + 1) }))
   const assigned = { assignedPartitions: [{ topic: 'a', partitions: [0] }] }
@@ -121,6 +121,10 @@ it('keeps the groups of one name in two clusters apart', () => {
     members.map(({ memberId }) => ({ cluster: memberId, assignments: [{ member: memberId, to: null }] })),
   )
   expect(scene.inspection.notes.rebalances.all).toHaveLength(2)
+  const { out } = await runWith(['summary'], toCapture(scene))
+  expect(out.match(/^Group g .*cluster \w+/gm)).toEqual(
+    members.map(({ memberId }) => `Group g (classic protocol, cluster ${memberId}`),
+  )
 })
 
 it('has one row, without a cluster, for one cluster under several addresses', () => {

@@ -34,7 +34,8 @@ const linesOf = (jsonl: string) =>
 
 describe.each([1, 3, 500])('%i exchanges without sizes', (count) => {
   const frames = Array.from({ length: count }, (_, i) => exchange(i + 1)).flat()
-  const [sized, unsized] = [0, 4].map((at) => frames.map((frame) => `${hexEncode(frame.subarray(at))}\n\n`).join(''))
+  const textFrom = (at: number) => frames.map((frame) => `${hexEncode(frame.subarray(at))}\n\n`).join('')
+  const [sized, unsized] = [textFrom(0), textFrom(4)]
   const list = async (input: string | Uint8Array, ...args: string[]) =>
     linesOf((await runWith(['frames', '-f', 'jsonl', ...args], input)).out)
 

@@ -164,8 +164,8 @@ function gridsOf(summary: Summary): Grid[] {
     ],
   }))
   const seconds = (time: number | null): string => (time === null ? 'end' : `${time.toFixed(3)} s`)
-  const groups = summary.groups.map(({ group, protocol, assignments, omitted }) => ({
-    title: `Group ${group} (${protocol} protocol)`,
+  const groups = summary.groups.map(({ cluster, group, protocol, assignments, omitted }) => ({
+    title: `Group ${group} (${protocol} protocol${cluster === undefined ? '' : `, cluster ${cluster}`})`,
     rows: [
       ['Client', 'Member', 'Partitions', 'From', 'To'],
       ...assignments

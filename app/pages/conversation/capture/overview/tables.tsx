@@ -173,7 +173,10 @@ export function GroupTable({ groups, scale, onShow }: GroupTableProps) {
         </thead>
         <tbody>
           {shown.map(
-            ({ history: { group, protocol, omitted }, isFirst, member, client, topics, frame, from, to }, i) => (
+            (
+              { history: { cluster, group, protocol, omitted }, isFirst, member, client, topics, frame, from, to },
+              i,
+            ) => (
               <tr key={i}>
                 <td>
                   {isFirst && (
@@ -184,6 +187,7 @@ export function GroupTable({ groups, scale, onShow }: GroupTableProps) {
                       <Phrase as="small">
                         {protocol} protocol{omitted > 0 && `, without ${formatCount(omitted, 'older assignment')}`}
                       </Phrase>
+                      {cluster !== undefined && <small translate="no"> cluster {visibleText(cluster)}</small>}
                     </>
                   )}
                 </td>
