@@ -15,6 +15,7 @@ export const CLI_RELEASES = [
   '1.5.0',
   '1.6.0',
   '1.7.0',
+  '2.0.0',
 ] as const
 
 /** Later releases have only the formats that they added. */
