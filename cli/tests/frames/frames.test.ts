@@ -282,3 +282,8 @@ it('wirescope decode reads a capture like the JSON Lines of this command', async
   expect(out).toContain('Produce request')
   expect(out).toBe((await runWith(['decode'], lines.out)).out)
 })
+
+it('finds no problem in a response whose request came before the capture', async () => {
+  const lines = objectsOf(await frames(capture('kcat-midstream.pcap'), '-f', 'jsonl'))
+  expect(lines.filter(({ apiName }) => apiName === 'Unpaired')).toMatchObject([{ problems: [] }])
+})

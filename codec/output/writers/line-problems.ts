@@ -31,9 +31,10 @@ export class LineProblems {
     const layout = decodeAs(bytes, spec)
     const own = assess({ layout, spec, diagnosis: { remarks: remarksOn(layout) } })
     const found = own.status === 'malformed' ? this.#malformed.identify(index, bytes, layout).found : undefined
-    const messages = reportProblems({ ...own, isMisread: found?.assessment.isMisread ?? false }).map(
-      ({ message }) => message,
-    )
+    const messages = reportProblems({ ...own, isMisread: found?.assessment.isMisread ?? false })
+      // The name `Unpaired` says that the request is missing, which is no fault of the response.
+      .filter(({ code }) => code !== 'needs-api')
+      .map(({ message }) => message)
     const hasCause = found?.lead?.kind === 'cause' && !messages.some((message) => message.startsWith(found.text))
     const cause = found && findSwallowedExchange(list, index, layout) >= 0 ? SWALLOWED_SIZE : found?.text
     const sentences = [...(hasCause ? [cause!] : []), ...messages, ...missing]
