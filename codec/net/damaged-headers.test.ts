@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { describeCoverage, measureCoverage } from '../conversation/coverage.ts'
+import { summarise } from '../public/read-capture.ts'
 import { runs } from '../testdata/runs.ts'
 import { type Packet, pcapFile } from '../testdata/traffic/files.ts'
 import { exchanges, readSteps, scripted, stepTexts, toPackets } from '../testdata/traffic/scripted.ts'
@@ -80,9 +81,14 @@ describe('damaged headers', () => {
         for (const { packet, at, mask } of damage) packets[packet % packets.length]!.bytes[at]! ^= mask
         reassembleWithinBounds(packets)
         const { steps, notes } = await read(packets)
-        if (notes === '') expect(steps.toSorted()).toEqual(TEXTS.toSorted())
+        if (notes !== '' || steps.toSorted().join() === TEXTS.toSorted().join()) return
+        // Without a note, all frames must be there, and the changed one must be reported.
+        expect(steps).toHaveLength(TEXTS.length)
+        expect(steps.filter((step) => !TEXTS.includes(step))).toHaveLength(1)
+        expect((await summarise(pcapFile(packets))).findings).toMatchObject([{ code: 'malformed-frame', count: 1 }])
       }),
-      { numRuns: runs(2000) },
+      // A shorter TCP header makes data of the SYN-ACK's options, and they replace the first response's size.
+      { numRuns: runs(2000), examples: [[connect(), [{ packet: 1, at: 46, mask: 240 }]]] },
     )
   })
 
