@@ -1,4 +1,5 @@
 /** The law of a pasted text: wherever a cut falls in a frame's secret, and whatever stands around it, it has a secret. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { encodeFrame, hexEncode, utf8Encode } from '../../codec/index.ts'
 import { readText } from './engine.ts'

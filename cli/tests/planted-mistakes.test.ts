@@ -1,4 +1,5 @@
 /** Whoever writes a broker reads the cause of its mistake in every list, and in the tap's terminal. */
+// @module-tag slow
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { ConversationNotes } from '../../codec/analysis/notes.ts'
 import { concat } from '../../codec/bytes/byte-arrays.ts'

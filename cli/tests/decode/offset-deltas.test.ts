@@ -1,4 +1,5 @@
 /** Records whose offsetDelta values repeat, fall or pass lastOffsetDelta: in an opened frame, and in a summary. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { concat } from '../../../codec/bytes/byte-arrays.ts'
 import { encodeFrame, encodeRecords, hexEncode, utf8Encode } from '../../../codec/index.ts'

@@ -1,4 +1,5 @@
 /** A command starts without the codecs, and its result must not depend on that. */
+// @module-tag slow
 import { expect, it, vi } from 'vitest'
 import { hexEncode } from '../../../codec/bytes/hex.ts'
 import { encodeRecords } from '../../../codec/records/record-set.ts'

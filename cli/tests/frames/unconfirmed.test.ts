@@ -1,4 +1,5 @@
 /** A broker that answers a Produce request with acks=0 by closing has refused it. */
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { ConversationWriter, parseFilter, utf8Decode } from '../../../codec/index.ts'
 import { Scene, toCapture } from '../../../codec/testdata/scene.ts'

@@ -1,4 +1,5 @@
 /** Only the broker decides a transaction, and an outcome that the input does not show is called unknown. */
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import { describe, expect, it } from 'vitest'

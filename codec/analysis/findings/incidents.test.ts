@@ -1,4 +1,5 @@
 /** One fault is one finding at any size, and two faults stay two. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { ERROR } from '../../catalog/api-keys.ts'
 import { type Body, Scene } from '../../testdata/scene.ts'

@@ -1,4 +1,5 @@
 /** Repairs inside nested formats and tagged fields, and the bytes that get none. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { concat } from '../../bytes/byte-arrays.ts'
 import {

@@ -1,4 +1,5 @@
 /** The order of a request's explanations, and what a known request does to that of its response's. */
+// @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { sameBytes, spliced } from '../../bytes/byte-arrays.ts'

@@ -1,4 +1,5 @@
 /** Law: a line without a frame's bytes never changes a whole frame, and adds none. */
+// @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { hexDecode, hexEncode } from '../../bytes/hex.ts'

@@ -1,4 +1,5 @@
 /** Records with numbers in another form: whatever the records are, the first explanation gives back the right bytes. */
+// @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concat, spliced } from '../../bytes/byte-arrays.ts'

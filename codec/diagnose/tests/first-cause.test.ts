@@ -1,4 +1,5 @@
 /** What the first cause counts, how sure it is, and how it writes numbers. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { concat, sameBytes, spliced, viewOf } from '../../bytes/byte-arrays.ts'
 import { crc32 } from '../../bytes/crc32.ts'

@@ -1,4 +1,5 @@
 /** A topic is usually deleted over a connection that the capture lacks. */
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { ERROR } from '../../../catalog/api-keys.ts'
 import { Scene } from '../../../testdata/scene.ts'
