@@ -141,11 +141,18 @@ export function PageEnd({ unit }: UnitProps) {
   const element = useRef<HTMLDivElement>(null)
   useEffect(() => {
     markOpened(unit)
+    const end = element.current!
+    const finish = (): void => markDone(unit)
     const observer = new IntersectionObserver((entries) => {
-      if (entries.some(({ isIntersecting }) => isIntersecting)) markDone(unit)
+      if (entries.some(({ isIntersecting }) => isIntersecting)) finish()
     })
-    observer.observe(element.current!)
-    return () => observer.disconnect()
+    observer.observe(end)
+    // A screen reader can follow a link before it has been drawn.
+    end.addEventListener('click', finish)
+    return () => {
+      observer.disconnect()
+      end.removeEventListener('click', finish)
+    }
   }, [unit])
   return (
     <div ref={element} className="page-end">
