@@ -390,8 +390,9 @@ test.describe('1.5.0', () => {
 
   freshTest('a paste that is stored as a string opens with its text and its edit', async ({ page }) => {
     await openStored(page, /^Pasted bytes/, '1.5.0')
-    await expect(box(page)).toHaveValue(site.text)
     await expect(page.getByRole('treeitem', { name: /^MaxWaitMs\b.*250/, selected: true })).toBeVisible()
+    // Plain hex shows the edit too.
+    await expect(box(page)).toHaveValue(site.text.replace('ffffffff00000000', 'ffffffff000000fa'))
   })
 
   freshTest('a stored edit has its topic names', async ({ page }) => {
