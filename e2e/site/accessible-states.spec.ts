@@ -8,6 +8,10 @@ import { test } from '../support/shared-tab.ts'
 import { grid, openApi, row, rowMenu, valuesMenu, showView } from '../support/editor.ts'
 
 const WELL = '00000012 0012 0000 00000007 0008 64656d6f2d617070'
+/** Metadata v4, and a response in v1. */
+const METADATA_REQUEST = '00000017000300040000000000000000000100066f726465727301'
+const OLDER_RESPONSE =
+  '0000003000000000000000010000000100056b61666b6100002384ffff0000000100000001000000066f72646572730000000000'
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click()
 
@@ -80,6 +84,12 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'an open diagnosis': async (page) => {
     await paste(page, BROKEN)
     await page.getByText(/other explanation/).click()
+    await expect(page.getByText('decodes to the last byte after the fix')).toBeVisible()
+  },
+  'the changes of a fix': async (page) => {
+    await paste(page, `${METADATA_REQUEST}\n${OLDER_RESPONSE}`)
+    await page.getByRole('tab', { name: 'Response' }).click()
+    await page.getByText('What the fix changes').click()
     await expect(page.locator('ins').first()).toBeVisible()
   },
   'one side alone': async (page) => {
