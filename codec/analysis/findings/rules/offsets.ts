@@ -244,6 +244,19 @@ function claimCommitted({ progress: { committed, group } }: Reader): Claim | und
   )
 }
 
+/** A few rewinds count only if no later commit passes them, so the last commit belongs to the evidence. */
+function claimRepeats({ list }: ClusterModel, { reader, rewind, kind }: Repetition): Claim {
+  const { frames, end } = rewind
+  const commit = reader.progress.lastCommitSource
+  const isCommitInVain = kind === 'stuck' && commit !== undefined && list.time(commit.frame) > end
+  return step(
+    'It happens again',
+    `After the first read, the consumer goes back ${formatTimes(frames.count)} in all${isCommitInVain ? ', and its last commit gets no further' : ''}.`,
+    ...endsOf(frames.list()).map((frame) => inFrame(frame)),
+    isCommitInVain && commit,
+  )
+}
+
 function describeRepetition(model: ClusterModel, sight: Sight, all: readonly Repetition[]): RuleResult {
   const worst = maxBy(all, ({ rewind }) => rewind.frames.count)
   const { reader, rewind, kind } = worst
@@ -276,12 +289,7 @@ function describeRepetition(model: ClusterModel, sight: Sight, all: readonly Rep
         : step("The consumer's progress", `${partition.name} has been read up to offset ${delivered}.`, before),
       kind !== 'reset' && claimCommitted(reader),
       step('The consumer goes back', `${client.name} goes back to offset ${offset}.`, source),
-      frames.count > 1 &&
-        step(
-          'It happens again',
-          `After the first read, the consumer goes back ${formatTimes(frames.count)} in all.`,
-          ...endsOf(frames.list()).map((frame) => inFrame(frame)),
-        ),
+      frames.count > 1 && claimRepeats(model, worst),
     ],
     frames: frames.list(),
     count: frames.count,
