@@ -52,7 +52,7 @@ export function endOfHex(text: string, at: number, end: number): number {
   return at
 }
 
-const END_OF_ROW = /={0,2}[ \t]*(?:[.,;?]?[ \t]*$|["'`”’»“)\]<>*#]|\/\/)/my
+const END_OF_ROW = /={0,2}[ \t]*(?:[.,;?|]?[ \t]*$|["'`”’»“)\]<>*#]|\/\/)/my
 
 /** Whether only padding, a closing mark or a comment follows on the line. Digits before anything else begin a sentence. */
 export function endsRow(text: string, at: number): boolean {

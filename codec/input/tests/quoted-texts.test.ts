@@ -117,6 +117,12 @@ describe('bytes in several lines are all found', () => {
   })
 })
 
+it('keeps a short last row that ends the cell of a table', () => {
+  const first = '0000001aab'.padEnd(60, '0')
+  const result = parseInput(`| bytes | ${first}\n00 |`)
+  expect(isInputProblem(result) ? result : result.chunks.map(({ bytes }) => hexEncode(bytes))).toEqual([`${first}00`])
+})
+
 it.each(['00', '1234'])('keeps the short last row %s of a numbered list', (last) => {
   const first = '0000001aab'.padEnd(60, '0')
   const result = parseInput(`1. ${first}\n2. ${last}`)
