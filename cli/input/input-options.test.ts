@@ -40,7 +40,7 @@ it.each(['trace --keylog keys --keylog other', 'trace keys', 'windows trace', 'f
 it.each(['summary', 'records', 'versions', 'decode', 'picture'])(
   '%s gives the same as for the saved plaintext',
   async (command) => {
-    const saved = await run('frames trace keys -f pcapng')
+    const saved = await run('frames trace keys -f pcapng --show-secrets')
     const { status, out } = await run(`${command} trace --keylog keys`)
     expect(status).toBe(0)
     expect(out).not.toBe((await run(`${command} trace`)).out)
