@@ -128,9 +128,19 @@ function expectSame(found: Causes, original: Causes): void {
   expect(essenceOf(found)).toEqual(essenceOf(original))
 }
 
+const CHANGE_REPLICAS = ['fields that no client uses', 'no replicas']
+
+/** It is given only where Metadata lists exactly one replica. */
+const withoutAdviceOnReplicas = (finding: Causes[number]): Causes[number] => ({
+  ...finding,
+  advice: finding.advice.replace(' With more than one replica, another broker could take over.', ''),
+})
+
 describe.each(someOf(FILES))('%s', (file) => {
   it.each(Object.keys(ODDITIES))('keeps its first finding and its alarms with %s', { tags: 'slow' }, async (name) => {
-    expectSame(await listCauses(file, ODDITIES[name]), await originalOf(file))
+    const original = await originalOf(file)
+    const expected = CHANGE_REPLICAS.includes(name) ? original.map(withoutAdviceOnReplicas) : original
+    expectSame(await listCauses(file, ODDITIES[name]), expected)
   })
 
   it('keeps them when another topic is deleted', { tags: 'slow' }, async () => {
