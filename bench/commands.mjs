@@ -5,15 +5,26 @@ import { mean, meetOtherBuild } from './measure.mjs'
 
 export const ROUNDS = 3
 
+/** On Linux, a process starts with the peak memory of its parent. So a small process stands between the two. */
+export const LAUNCHER = [
+  '--eval',
+  "process.exit(child_process.spawnSync(process.execPath, process.argv.slice(1), { stdio: 'inherit' }).status ?? 1)",
+  '--',
+]
+
 /** The resource usage of one run of the CLI. */
 export function measureUsage(args, nodeOptions = []) {
   meetOtherBuild()
   const report = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`
-  const { status, stderr } = spawnSync(process.execPath, [...nodeOptions, '--import', report, CLI, ...args], {
-    encoding: 'utf8',
-    stdio: ['ignore', 'ignore', 'pipe'],
-    maxBuffer: 1 << 26,
-  })
+  const { status, stderr } = spawnSync(
+    process.execPath,
+    [...LAUNCHER, ...nodeOptions, '--import', report, CLI, ...args],
+    {
+      encoding: 'utf8',
+      stdio: ['ignore', 'ignore', 'pipe'],
+      maxBuffer: 1 << 26,
+    },
+  )
   if (status !== 0) throw new Error(stderr)
   return JSON.parse(stderr.trim().split('\n').at(-1))
 }

@@ -5,6 +5,7 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { encodeRecords } from '../build.mjs'
+import { LAUNCHER } from '../commands.mjs'
 import { bombs } from '../hostile-streams.mjs'
 import { sampleRecords } from '../input.mjs'
 import { meetOtherBuild } from '../measure.mjs'
@@ -15,7 +16,10 @@ const CODECS = ['gzip', 'snappy', 'lz4', 'zstd']
 
 function run(mode, bytes) {
   meetOtherBuild()
-  const { status, stdout, stderr } = spawnSync(process.execPath, [CHILD, mode], { input: bytes, encoding: 'utf8' })
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...LAUNCHER, CHILD, mode], {
+    input: bytes,
+    encoding: 'utf8',
+  })
   if (status !== 0) throw new Error(stderr.trim() || `the process ended with ${status}`)
   return JSON.parse(stdout)
 }
