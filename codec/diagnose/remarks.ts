@@ -77,8 +77,7 @@ function findDueHeaderVersion({ subject }: Layout): number | undefined {
   return due === headerVersion ? undefined : due
 }
 
-/** A null or empty string or byte array has only its length. */
-/** False also for a secret that was masked when it was saved or shared. */
+/** False for a null or empty value, and for a secret that was masked when it was saved or shared. */
 function hasClearContent(layout: Layout, row: number): boolean {
   const content = layout.content(row)
   const bytes = content === undefined ? layout.bytes.subarray(layout.start(row), layout.end(row)) : content
