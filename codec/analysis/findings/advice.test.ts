@@ -1,4 +1,5 @@
 /** A finding gives a cause or advice only if its condition tests it. Each case has a look-alike that must not get it. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { ERROR } from '../../catalog/api-keys.ts'
 import { type Body, Scene } from '../../testdata/scene.ts'

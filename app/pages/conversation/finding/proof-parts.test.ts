@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { decodeFrame, exampleFrame, getApi } from '../../../../codec/index.ts'
 import { analyseCapture, incidentBytes } from '../../../../codec/testdata/sequences.ts'
