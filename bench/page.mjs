@@ -13,7 +13,7 @@ import { parseArgs } from 'node:util'
 import { chromium } from '@playwright/test'
 import { findBrowser } from '../e2e/support/find-browser.mjs'
 import { encodeFrame, encodeRecords } from '../lib/index.js'
-import { createStaticServer } from '../cli/server/static-server.mjs'
+import { createStaticServer } from '../cli/server/static-server.ts'
 import { measureCapture, measureDirectory, measureLog } from './conversation.mjs'
 import { measureLargeFrame } from './large-frame.mjs'
 import {

@@ -8,8 +8,11 @@ import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, lstatSync, mkdirSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { listFolder } from '../cli/process/folders.mjs'
-import { canRunCodec, isSupportedNode, NODE_NEEDED } from '../cli/process/node-version.mjs'
+import { exitOnOlderNode } from '../cli/process/node-version.mjs'
+
+// An older Node cannot load TypeScript, so the check comes before that import.
+exitOnOlderNode()
+const { listFolder } = await import('../cli/process/folders.ts')
 
 const SCRIPTS = ['build:site', 'build:lib', 'build:copy-site']
 const OUTPUTS = ['dist', 'lib', 'codec/catalog/generated']
@@ -17,9 +20,6 @@ const OUTPUTS = ['dist', 'lib', 'codec/catalog/generated']
 const NOT_SOURCES = [...OUTPUTS, 'node_modules', 'bench', 'e2e', 'coverage', 'test-results', 'playwright-report']
 const STAMP = '.cache/build-stamp'
 const LOG = '.cache/build.log'
-const UPGRADE_NODE = `it ${NODE_NEEDED} Install one of them, and run \`npm ci\` again.`
-
-if (!canRunCodec()) fail(UPGRADE_NODE)
 
 // Taken before the build: a file that is saved while it runs makes the result stale.
 const sources = fingerprint(
@@ -39,7 +39,6 @@ function build() {
         : 'Run `npm ci --include=dev` first.'
     fail(`its build tools are not installed. ${remedy}`)
   }
-  if (!isSupportedNode() && !canLoadVite()) fail(UPGRADE_NODE)
   rmSync(STAMP, { force: true })
   mkdirSync(dirname(STAMP), { recursive: true })
   // Standard output belongs to the caller: scripts parse that of `npm pack --json`.
@@ -54,14 +53,9 @@ function build() {
     })
     if (status === 0) continue
     console.error(readFileSync(LOG, 'utf8'))
-    fail(`\`npm run ${script}\` failed.${isSupportedNode() ? '' : ` The build ${NODE_NEEDED}`}`)
+    fail(`\`npm run ${script}\` failed.`)
   }
   writeFileSync(STAMP, stamp())
-}
-
-/** On some versions of Node, npm silently leaves out Vite's native code. */
-function canLoadVite() {
-  return spawnSync(process.execPath, ['--input-type=module', '--eval', "import 'vite'"]).status === 0
 }
 
 /** The top-level folders and configuration files, without the logs and tarballs that collect beside them. */

@@ -78,20 +78,10 @@ it('names the way to a global install from git, where npm does not install the b
   expect(stderr).toContain('npm pack --silent --allow-git=all GIT_URL')
 })
 
-const asNode = (version: string, more = '') => ({
-  NODE_OPTIONS: `--import=data:text/javascript,Object.defineProperty(process.versions,'node',{value:'${version}'});${more}`,
-})
-
-it('stops with one line on a Node that lacks what the codec needs', () => {
-  const { status, stderr } = build(asNode('18.20.8', 'delete(Array.prototype.toSorted)'))
-  expect(status).toBe(1)
-  expect(stderr).toMatch(/^.* needs Node.js 20.19\+, .* this is 18.20.8.*\n$/)
-})
-
-it('builds on an unsupported Node, unless its tools do not load there', () => {
-  expect(build(asNode('22.9.0'), [])).toMatchObject(BUILT)
-  write('node_modules/vite/index.js', 'throw new Error("Cannot find native binding")')
-  const { status, stderr } = build(asNode('22.9.0'), [])
-  expect(status).toBe(1)
-  expect(stderr).toMatch(/^.* needs Node.js 20.19\+, .* this is 22.9.0.*\n$/)
+it('stops with one sentence on an older Node, which cannot load TypeScript', () => {
+  const asNode20 = "data:text/javascript,Object.defineProperty(process.versions,'node',{value:'20.19.0'})"
+  expect(build({ NODE_OPTIONS: `--no-strip-types --import=${asNode20}` })).toMatchObject({
+    status: 1,
+    stderr: 'Wirescope needs Node.js 26 or newer, and this is 20.19.0.\n',
+  })
 })

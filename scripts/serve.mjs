@@ -4,12 +4,12 @@
  */
 // @ts-check
 import { existsSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { createStaticServer } from '../cli/server/static-server.mjs'
+import { createStaticServer } from '../cli/server/static-server.ts'
 
 const DEFAULT_PORT = 4180
-const site = fileURLToPath(new URL('../dist', import.meta.url))
+const site = join(import.meta.dirname, '../dist')
 const { mount } = parseArgs({ options: { mount: { type: 'string', default: '/' } } }).values
 
 if (!existsSync(site)) fail('There is no dist/ to serve yet: run npm run build:site first.')

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 import { CLI } from '../build.mjs'
 import { meanUsage, ROUNDS, timeCommand } from '../commands.mjs'
 import { dumpLogSegments, withLogDirectory } from '../log-directory.mjs'

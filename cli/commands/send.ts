@@ -142,8 +142,7 @@ async function* sendAll(
   const lastIndexes = new Map(requests.map(({ connectionId }, index) => [connectionId, index]))
   try {
     for (const [index, { bytes, connectionId }] of requests.entries()) {
-      const sender = senders.get(connectionId) ?? new Sender(options)
-      senders.set(connectionId, sender)
+      const sender = senders.getOrInsertComputed(connectionId, () => new Sender(options))
       io.status?.('Waiting for the broker. Ctrl+C cancels.')
       const { outcome, message, response, redirect, hasWrongId } = await sender.send(
         bytes,

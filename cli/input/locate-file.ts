@@ -31,8 +31,7 @@ export function createLocator(io: Io): Locate {
   return (name) => {
     if (name === '-' || !io.realPath) return undefined
     const folder = dirname(name)
-    if (!folders.has(folder)) folders.set(folder, listPathsOf(folder))
-    const paths = folders.get(folder)!.map((path) => join(path, basename(name)))
+    const paths = folders.getOrInsertComputed(folder, listPathsOf).map((path) => join(path, basename(name)))
     return paths.find(isInPartition) ?? [findRealPath(name, io) ?? ''].find(isInPartition)
   }
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, it, onTestFinished } from 'vitest'
-import { copyTree, listFolder } from './folders.mjs'
+import { copyTree, listFolder } from './folders.ts'
 import { processIo } from './io.ts'
 import { runWith } from '../testing/fake-io.ts'
 

@@ -17,12 +17,11 @@ import {
 } from 'node:fs'
 import { open as openFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { markIdle, plainBytes, readAllBytes } from '../../codec/index.ts'
 import { EXIT, FileError, UsageError } from './command.ts'
 import { hexAdvice } from './arguments.ts'
-import { listFolder } from './folders.mjs'
+import { listFolder } from './folders.ts'
 import { Interrupt, openPipe } from './live-input.ts'
 import { node } from './node-modules.ts'
 import { readTerminal } from './terminal-input.ts'
@@ -119,8 +118,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
       process.exitCode = EXIT.broken
     })
   const isClosed = (): boolean => closed
-  let giveUp = (): void => undefined
-  const givenUp = new Promise<void>((resolve) => (giveUp = resolve))
+  const { promise: givenUp, resolve: giveUp }: PromiseWithResolvers<void> = Promise.withResolvers()
   /** Abandons the output if the reader makes no progress, as when `less` waits for a key. */
   const waitForReader = (before = -1): void => {
     const left = stdout.writableLength
@@ -183,7 +181,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
     isGivenUp: () => closed && stdout.writableLength > 0,
     openUrl,
     // `lib/site/` is beside `lib/cli/`.
-    site: fileURLToPath(new URL('../site', import.meta.url)),
+    site: join(import.meta.dirname, '../site'),
     outIsTerminal: stdout.isTTY,
     env,
   }

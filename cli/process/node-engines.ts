@@ -43,6 +43,5 @@ const toDecompressor =
 
 export const NODE_DECOMPRESSORS: Decompressors = {
   gzip: toDecompressor('gunzipSync'),
-  // From Node 22.15.
-  ...('zstd' in process.versions && { zstd: toDecompressor('zstdDecompressSync') }),
+  zstd: toDecompressor('zstdDecompressSync'),
 }

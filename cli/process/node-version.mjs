@@ -1,15 +1,12 @@
-/** The versions of Node that the CLI and the build need. This file must itself run on older ones. */
+/** Stops the CLI and the build on a Node that is too old. It is JavaScript, because it must itself run there. */
 // @ts-check
 
 /** As `engines` in package.json. */
-export const NODE_NEEDED = `needs Node.js 20.19+, 22.13+ or 24+, and this is ${process.versions.node}.`
+const MIN_VERSION = 26
 
-export function isSupportedNode(version = process.versions.node) {
-  const [major = 0, minor = 0] = version.split('.').map(Number)
-  if (major === 20) return minor >= 19
-  if (major === 22) return minor >= 13
-  return major >= 24
+export function exitOnOlderNode() {
+  const { node } = process.versions
+  if (Number.parseInt(node) >= MIN_VERSION) return
+  console.error(`Wirescope needs Node.js ${MIN_VERSION} or newer, and this is ${node}.`)
+  process.exit(1)
 }
-
-/** Tested by feature, because the codec also runs on versions that are not supported, such as 22.9. */
-export const canRunCodec = () => typeof Array.prototype.toSorted === 'function'

@@ -1,10 +1,21 @@
+import { spawnSync } from 'node:child_process'
 import { expect, it } from 'vitest'
 import packageJson from '../../package.json' with { type: 'json' }
-import { isSupportedNode, NODE_NEEDED } from './node-version.mjs'
 
-it('names and supports the versions of package.json', () => {
-  const versions = packageJson.engines.node.match(/[\d.]+/g)!.map((version) => version.replace(/\.0$/, ''))
-  expect(NODE_NEEDED.match(/[\d.]+(?=\+)/g)).toEqual(versions)
-  const unsupported = ['18.20.8', '20.18.3', '21.7.3', '22.12.0', '23.11.0']
-  expect([...versions, ...unsupported, '26.0.0'].filter((version) => !isSupportedNode(version))).toEqual(unsupported)
+const REQUIRED = Number(packageJson.engines.node.replace('>=', ''))
+
+function checkAs(version: string) {
+  const program = `Object.defineProperty(process.versions, 'node', { value: '${version}' })
+    import('./cli/process/node-version.mjs').then((module) => module.exitOnOlderNode())`
+  return spawnSync(process.execPath, ['--eval', program], { encoding: 'utf8' })
+}
+
+it.each([`${REQUIRED}.0.0`, '100.0.0'])('accepts Node %s, as package.json does', (version) => {
+  expect(checkAs(version)).toMatchObject({ status: 0, stderr: '' })
+})
+
+it('stops the release before it with one sentence', () => {
+  const version = `${REQUIRED - 1}.9.0`
+  const stderr = `Wirescope needs Node.js ${REQUIRED} or newer, and this is ${version}.\n`
+  expect(checkAs(version)).toMatchObject({ status: 1, stdout: '', stderr })
 })

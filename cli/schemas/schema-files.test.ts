@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { copyTree } from '../process/folders.mjs'
+import { copyTree } from '../process/folders.ts'
 import { runWith } from '../testing/fake-io.ts'
 import { processIo } from '../process/io.ts'
 

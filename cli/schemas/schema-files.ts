@@ -34,7 +34,7 @@ export async function readSchemaFiles(given: readonly string[], io: Io): Promise
     if (inside?.some((file) => isSchemaFileName(file.path)) === false)
       throw new UsageError(`${path} has no .avsc, .proto or .json file`)
     if (!PIPE.test(root)) folders.push(inside ? root : dirname(root))
-    for (const file of inside ?? []) if (!found.has(resolve(file.path))) found.set(resolve(file.path), file)
+    for (const file of inside ?? []) found.getOrInsert(resolve(file.path), file)
     if (!inside || root !== path) found.set(resolve(path), { path })
   }
   const files: SchemaFile[] = []
@@ -42,7 +42,7 @@ export async function readSchemaFiles(given: readonly string[], io: Io): Promise
     const file = await readFile(one, io)
     files.push(file)
     for (const path of one.isInFolder === true ? [] : listImports(file.text, dirname(one.path), io)) {
-      if (!found.has(resolve(path))) found.set(resolve(path), { path })
+      found.getOrInsert(resolve(path), { path })
       folders.push(dirname(path))
     }
   }

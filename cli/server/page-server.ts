@@ -6,7 +6,7 @@
 import { once } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { createFileHandler } from './static-server.mjs'
+import { createFileHandler } from './static-server.ts'
 import { node } from '../process/node-modules.ts'
 import type { Io } from '../process/io.ts'
 import { UsageError } from '../process/command.ts'

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { createStaticServer } from './static-server.mjs'
+import { createStaticServer } from './static-server.ts'
 
 const FILES = {
   'site/index.html': 'front',

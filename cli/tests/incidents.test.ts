@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { FINDING_CODES } from '../../codec/analysis/findings/codes.ts'
 import { decodeFrame, hexDecode, type Side, type Summary } from '../../codec/index.ts'
 import { memoize, someOf } from '../../codec/testdata/runs.ts'
-import { listFolder } from '../process/folders.mjs'
+import { listFolder } from '../process/folders.ts'
 import { runWith } from '../testing/fake-io.ts'
 
 const FOLDER = 'codec/testdata/incidents'

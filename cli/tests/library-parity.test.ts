@@ -24,12 +24,6 @@ async function* inChunks(bytes: Uint8Array) {
   for (let at = 0; at < bytes.length; at += 777) yield await Promise.resolve(bytes.subarray(at, at + 777))
 }
 
-async function collect<Item>(items: AsyncIterable<Item>) {
-  const all: Item[] = []
-  for await (const item of items) all.push(item)
-  return all
-}
-
 const toLines = (text: string) => text.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line) as unknown]))
 const sorted = (lines: unknown[]) => lines.map((line) => JSON.stringify(line)).sort()
 
@@ -40,7 +34,7 @@ describe.each(['a file', 'a pipe'])('as from %s', (kind) => {
   const open = (bytes: Uint8Array) => (isFile ? bytes : inChunks(bytes))
 
   it.each(INPUTS)('%s has the same frames, records and summary', { tags: 'slow' }, async (_, bytes) => {
-    const pairs = await collect(readExchanges(open(bytes)))
+    const pairs = await Array.fromAsync(readExchanges(open(bytes)))
     const lines = pairs.flatMap(({ request, response }) => [request ?? [], response ?? []].flat())
     expect(lines).not.toEqual([])
     expect(sorted(lines)).toEqual(sorted(toLines((await runCli(['frames', '-f', 'jsonl'], bytes)).out)))
@@ -48,7 +42,7 @@ describe.each(['a file', 'a pipe'])('as from %s', (kind) => {
       expect(response?.request).toBe(request && response ? request.n : undefined)
       if (request && response) expect(response.stream).toBe(request.stream)
     }
-    expect(await collect(readRecords(open(bytes)))).toEqual(
+    expect(await Array.fromAsync(readRecords(open(bytes)))).toEqual(
       toLines((await runCli(['records', '-f', 'jsonl'], bytes)).out),
     )
     expect(await summarise(open(bytes))).toStrictEqual(JSON.parse((await runCli(['summary', '-f', 'json'], bytes)).out))
@@ -56,11 +50,11 @@ describe.each(['a file', 'a pipe'])('as from %s', (kind) => {
 
   it('a filter selects the same', async () => {
     const bytes = readFileSync('public/captures/samples/first-steps.pcap')
-    const pairs = await collect(readExchanges(open(bytes), { filter: 'Produce' }))
+    const pairs = await Array.fromAsync(readExchanges(open(bytes), { filter: 'Produce' }))
     expect(new Set(pairs.map(({ response }) => response?.apiName))).toEqual(new Set(['Produce']))
     const { out } = await runCli(['frames', '-f', 'jsonl', '--filter', 'Produce'], bytes)
     expect(pairs.flatMap(({ request, response }) => [request, response])).toEqual(toLines(out))
-    const records = await collect(readRecords(open(bytes), { filter: 'Fetch' }))
+    const records = await Array.fromAsync(readRecords(open(bytes), { filter: 'Fetch' }))
     expect(records).not.toEqual([])
     expect(records).toEqual(toLines((await runCli(['records', '-f', 'jsonl', '--filter', 'Fetch'], bytes)).out))
     expect((await summarise(open(bytes), { filter: 'Produce' })).apis).toMatchObject([

@@ -313,8 +313,7 @@ describe('the tap', () => {
     }
     const save = async (): Promise<Uint8Array> => {
       tap.end()
-      const chunks: Uint8Array[] = []
-      for await (const chunk of captureStream(tap.buffer)) chunks.push(chunk)
+      const chunks = await Array.fromAsync(captureStream(tap.buffer))
       return concat(chunks)
     }
     return { list: tap.list, notes, play, save }

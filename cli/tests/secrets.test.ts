@@ -25,7 +25,7 @@ import {
   type Value,
 } from '../../codec/index.ts'
 import { chunksOf } from '../../codec/testdata/traffic/found-frames.ts'
-import { listFolder } from '../process/folders.mjs'
+import { listFolder } from '../process/folders.ts'
 import { runWith } from '../testing/fake-io.ts'
 import { TappedConversation } from '../tap/tapped-conversation.ts'
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import type { Summary } from '../../codec/index.ts'
-import { listFolder } from '../process/folders.mjs'
+import { listFolder } from '../process/folders.ts'
 import { runWith } from '../testing/fake-io.ts'
 
 const FOLDER = 'public/captures/stories'

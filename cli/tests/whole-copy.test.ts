@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import type { Summary } from '../../codec/index.ts'
 import { someOf } from '../../codec/testdata/runs.ts'
-import { listFolder } from '../process/folders.mjs'
+import { listFolder } from '../process/folders.ts'
 import { runWith } from '../testing/fake-io.ts'
 
 const FOLDER = 'codec/testdata'

@@ -1,17 +1,8 @@
 /** Grouping and measuring the items of a list. */
 
-/** Groups are in the order of their first items. `Map.groupBy` needs Node 21. */
-export function groupByKey<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
-  const groups = new Map<Key, Item[]>()
-  for (const item of items) {
-    const key = keyOf(item)
-    if (!groups.get(key)?.push(item)) groups.set(key, [item])
-  }
-  return groups
-}
-
+/** Groups are in the order of their first items. */
 export const groupBy = <Item>(items: Iterable<Item>, keyOf: (item: Item) => unknown): Item[][] => [
-  ...groupByKey(items, keyOf).values(),
+  ...Map.groupBy(items, keyOf).values(),
 ]
 
 export const maxBy = <Item>(items: readonly Item[], measure: (item: Item) => number): Item =>

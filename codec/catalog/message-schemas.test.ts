@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 import { parseSchema } from '../schema/parse.ts'
 import { listMessages } from './all-messages.ts'
 import { getApi } from './apis.ts'

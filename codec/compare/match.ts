@@ -1,7 +1,6 @@
 /** For two frames A and B that are compared, decides which child of a row in A corresponds to which child in B. */
 import diffSequencesModule from 'diff-sequences'
 import { crc32c } from '../bytes/crc32c.ts'
-import { groupByKey } from '../bytes/lists.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
 import { keyFieldsOf } from '../edit/element-keys.ts'
 import { isIndexed, numberedAs } from '../layout/path.ts'
@@ -24,8 +23,8 @@ export interface Siblings {
 /** Fields match by name. Elements match by mapKey, else by topic and partition, else by sequence diff. */
 export function matchSiblings(a: Siblings, b: Siblings): Matches {
   const matches: Matches = new Map()
-  const groupsOfA = groupByKey(a.nodes, siblingKey)
-  for (const [name, right] of groupByKey(b.nodes, siblingKey)) {
+  const groupsOfA = Map.groupBy(a.nodes, siblingKey)
+  for (const [name, right] of Map.groupBy(b.nodes, siblingKey)) {
     const left = groupsOfA.get(name)
     if (!left) continue
     // A lone element with another key is more usefully shown as changed than as removed and added.
@@ -47,8 +46,8 @@ function siblingKey({ layout, row, shape }: Node): string {
 function matchElements(a: Siblings, b: Siblings, matches: Matches): void {
   const keys = findKeyFields(a.nodes[0]!, b.nodes[0]!)
   if (keys.length === 0) return matchSequences(a, b, matches)
-  const groupsOfA = groupByKey(a.nodes, (node) => readKey(node, keys))
-  for (const [key, right] of groupByKey(b.nodes, (node) => readKey(node, keys))) {
+  const groupsOfA = Map.groupBy(a.nodes, (node) => readKey(node, keys))
+  for (const [key, right] of Map.groupBy(b.nodes, (node) => readKey(node, keys))) {
     const left = groupsOfA.get(key) ?? []
     if (left.length === 1 && right.length === 1) matches.set(right[0]!, left[0]!)
     else if (left.length > 0) matchSequences({ tree: a.tree, nodes: left }, { tree: b.tree, nodes: right }, matches)

@@ -2,7 +2,7 @@
  * The messages about pasted text: what could not be read and what to do, what was skipped, what a text without bytes
  * says.
  */
-import { groupByKey, unique } from '../bytes/lists.ts'
+import { unique } from '../bytes/lists.ts'
 import { capitalise, formatQuantity } from '../bytes/quantities.ts'
 import { quotedText, visibleText } from '../bytes/visible-text.ts'
 import { getApi } from '../catalog/apis.ts'
@@ -175,7 +175,7 @@ export function describeCaveats(
 }
 
 function describeOddNumbers(numbers: readonly OddNumber[]): string[] {
-  return [...groupByKey(numbers, ({ isQuoted }) => isQuoted)].map(([isQuoted, group]) => {
+  return [...Map.groupBy(numbers, ({ isQuoted }) => isQuoted)].map(([isQuoted, group]) => {
     const names = unique(group.map(({ name }) => `"${name}"`)).join(', ')
     return isQuoted
       ? `The JSON has numbers in quotes, which were read as numbers: ${names}.`

@@ -9,15 +9,9 @@ import { readExchanges, readRecords, summarise, type CaptureInput } from './conv
 const PING = readFileSync('public/captures/ping.pcap')
 const SEGMENT = await encodeRecords([{ records: [{ key: null, value: Buffer.from('one') }] }])
 
-async function collect<Item>(items: AsyncIterable<Item>) {
-  const all: Item[] = []
-  for await (const item of items) all.push(item)
-  return all
-}
-
 const READERS = {
-  readExchanges: (input: CaptureInput, filter?: string) => collect(readExchanges(input, { filter })),
-  readRecords: (input: CaptureInput, filter?: string) => collect(readRecords(input, { filter })),
+  readExchanges: (input: CaptureInput, filter?: string) => Array.fromAsync(readExchanges(input, { filter })),
+  readRecords: (input: CaptureInput, filter?: string) => Array.fromAsync(readRecords(input, { filter })),
   summarise: (input: CaptureInput, filter?: string) => summarise(input, { filter }),
 }
 
@@ -58,21 +52,21 @@ describe.each([readExchanges, readRecords])('%o', (read) => {
 
   it('reports what it could not read', async () => {
     const whole = read(PING)
-    await collect<unknown>(whole)
+    await Array.fromAsync<unknown>(whole)
     expect([whole.notes, whole.coverage.requests]).toEqual([[], 7])
     const cut = read(PING.subarray(0, -20))
-    await collect<unknown>(cut)
+    await Array.fromAsync<unknown>(cut)
     expect(cut.coverage.skipped).toEqual({ 'damaged-file': 1 })
     expect(cut.notes.join(' ')).toMatch(/truncated|ends/)
     const encrypted = read(readFileSync('codec/testdata/captures/kcat-tls-opaque.pcap.gz'))
-    expect(await collect<unknown>(encrypted)).toEqual([])
+    expect(await Array.fromAsync<unknown>(encrypted)).toEqual([])
     expect(encrypted.coverage.encrypted.tls).toBeGreaterThan(0)
   })
 
   it('refuses a second loop, which would be empty', async () => {
     const items = read(PING)
-    await collect<unknown>(items)
-    await expect(collect<unknown>(items)).rejects.toThrow('read already')
+    await Array.fromAsync<unknown>(items)
+    await expect(Array.fromAsync<unknown>(items)).rejects.toThrow('read already')
   })
 })
 
@@ -120,15 +114,15 @@ it('says beside a summary why it has no findings', async () => {
 it("takes a segment's partition from the name of its file", async () => {
   const name = 'codec/testdata/incidents/paid-0/00000000000000000000.log'
   for (const input of [createReadStream(name), { name, chunks: readFileSync(name) }])
-    expect((await collect(readRecords(input)))[0]).toMatchObject({ topic: 'paid', partition: 0 })
+    expect((await Array.fromAsync(readRecords(input)))[0]).toMatchObject({ topic: 'paid', partition: 0 })
 })
 
 it('masks secrets unless asked to show them', async () => {
   const login = readFileSync('codec/testdata/captures/secrets/sasl-plain.pcap')
   const configs = readFileSync('codec/testdata/captures/secrets/connect-configs.pcap')
   const isMasked = async (showSecrets?: boolean) => [
-    JSON.stringify(await collect(readExchanges(login, { showSecrets }))).includes('****'),
-    JSON.stringify(await collect(readRecords(configs, { showSecrets }))).includes('••••'),
+    JSON.stringify(await Array.fromAsync(readExchanges(login, { showSecrets }))).includes('****'),
+    JSON.stringify(await Array.fromAsync(readRecords(configs, { showSecrets }))).includes('••••'),
   ]
   expect([await isMasked(), await isMasked(true)]).toEqual([
     [true, true],
@@ -149,7 +143,7 @@ it('does not wait for the response to acks=0', async () => {
     frameLine({ side: 'request', apiKey: 12, version: 4, bytes: heartbeat }),
     frameLine({ side: 'request', apiKey: 0, version: 9, bytes: produce }),
   ]
-  const pairs = await collect(readExchanges(Buffer.from(lines.join('\n'))))
+  const pairs = await Array.fromAsync(readExchanges(Buffer.from(lines.join('\n'))))
   expect(pairs.map(({ request, response }) => [request?.apiName, response])).toEqual([
     ['Produce', null],
     ['Heartbeat', null],

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 import { API, decodeFrame, findField, FrameList, readConversation } from '../index.ts'
 import { kafkaFrames } from '../testdata/capture-files.ts'
 import { bytesOf } from '../testdata/fixtures.ts'

@@ -3,7 +3,7 @@
  * them.
  */
 import { readFileSync } from 'node:fs'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 
 /** One reported input, and what a tool should show for it. */
 export interface CaseFile {

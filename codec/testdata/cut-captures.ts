@@ -1,7 +1,7 @@
 /** The packet captures among the fixtures and samples, and the parts of them that begin later. */
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 
 const FILE_HEADER_BYTES = 24
 const PACKET_HEADER_BYTES = 16

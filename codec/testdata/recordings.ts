@@ -1,5 +1,5 @@
 /** Finds the recordings of the project, for laws that hold for all of them. */
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 
 /** The paths of all captures and log segments. */
 export const listRecordings = (): string[] =>

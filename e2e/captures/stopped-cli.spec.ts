@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib'
 import { expect, test, type Page } from '@playwright/test'
 import { someOf } from '../../codec/testdata/runs.ts'
 import { startScriptedBroker } from '#sources'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 import { captureBytes, drop, exchanges, frame, showExchanges, showFrame } from '../support/conversation.ts'
 import { startCli, type RunningCli } from '../support/start-cli.ts'
 

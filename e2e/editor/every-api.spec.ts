@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, type Page } from '@playwright/test'
 import apis from '../../codec/catalog/apis.json' with { type: 'json' }
-import { createStaticServer } from '../../cli/server/static-server.mjs'
+import { createStaticServer } from '../../cli/server/static-server.ts'
 import { isCommonApi, someApis, someOf, TEST_ALL } from '../../codec/testdata/runs.ts'
 import { test } from '../support/shared-tab.ts'
 import { grid, showSide } from '../support/editor.ts'

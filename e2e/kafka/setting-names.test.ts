@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { listDescribedSettings, SETTINGS_BY_OWNER } from '../../app/text/reference/settings.ts'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 import { hasSetting, settingOf } from '../../codec/analysis/findings/rules/settings.ts'
 import { type Setting, SETTINGS } from '../../codec/catalog/settings/client-names.ts'
 import type { SettingOwner } from '../../codec/catalog/settings/definition.ts'

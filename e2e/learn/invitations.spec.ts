@@ -1,7 +1,7 @@
 /** Follows each invitation of the site word for word, with real mouse and key events. */
 import { readFileSync, statSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 import { isCommonApi, someOf } from '../../codec/testdata/runs.ts'
 import { hex, openApi } from '../support/editor.ts'
 import { locateByte } from '../support/grid-geometry.ts'

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 import { filesNamedBy, initialScripts, pagePaths } from './site-files.ts'
 
 /** An alarm, not a goal: raise it rather than load a part of the editor lazily. */

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { copyTree } from '../../cli/process/folders.mjs'
+import { copyTree } from '../../cli/process/folders.ts'
 import { freePort } from '../support/free-port.ts'
 import { initialScripts } from './site-files.ts'
 

@@ -11,7 +11,7 @@ import { promisify } from 'node:util'
 import { publint } from 'publint'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { someOf } from '../../codec/testdata/runs.ts'
-import { copyTree, listFolder } from '../../cli/process/folders.mjs'
+import { copyTree, listFolder } from '../../cli/process/folders.ts'
 import { API, decodeFrame, encodeFrame, encodeRecords, valueOf } from '../../codec/index.ts'
 import { startCli } from '../support/start-cli.ts'
 import { testEveryCommand } from './every-command.ts'
@@ -189,7 +189,7 @@ for (const { name, prepare } of someOf(SOURCES))
 
 it('fails to pack without the build tools, and names the remedy', async () => {
   const clone = newFolder()
-  for (const file of ['package.json', 'scripts/build.mjs', 'cli/process/folders.mjs', 'cli/process/node-version.mjs'])
+  for (const file of ['package.json', 'scripts/build.mjs', 'cli/process/folders.ts', 'cli/process/node-version.mjs'])
     await copyTree(file, join(clone, file))
   await expect(pack(clone)).rejects.toThrow(/Wirescope cannot be built.*npm ci/)
 })

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { copyTree, listFolder } from '../../cli/process/folders.mjs'
+import { copyTree, listFolder } from '../../cli/process/folders.ts'
 import { runWith } from '../../cli/testing/fake-io.ts'
 import { listApis, listInputForms } from '../../codec/index.ts'
 import packageJson from '../../package.json' with { type: 'json' }
@@ -29,7 +29,6 @@ describe.runIf(HAS_SH)('console examples', () => {
     ),
   )
   const collapseSpaces = (text: string): string => text.trim().replace(/\s+/g, ' ')
-  const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
 
   let cwd = ''
   beforeAll(async () => {
@@ -43,7 +42,11 @@ describe.runIf(HAS_SH)('console examples', () => {
     const script = `wirescope() { "$NODE" "$CLI" "$@"; }\n${command}`
     const { status, stdout, stderr } = spawnSync('sh', ['-c', script], { cwd, env, encoding: 'utf8' })
     expect(status, stderr).toBe(0)
-    const expected = output.split('...').map(collapseSpaces).map(escapeRegExp).join('.*')
+    const expected = output
+      .split('...')
+      .map(collapseSpaces)
+      .map((text) => RegExp.escape(text))
+      .join('.*')
     expect(collapseSpaces(stdout)).toMatch(new RegExp(`^${expected}$`))
   })
 })

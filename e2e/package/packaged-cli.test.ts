@@ -6,7 +6,7 @@ import { isBuiltin } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 import { captureForm, encodeFrame, encodeRecords } from '../../codec/index.ts'
 import { startCli } from '../support/start-cli.ts'
 import packageJson from '../../package.json' with { type: 'json' }
@@ -49,13 +49,13 @@ it('reports an internal error with its stack, and without a line of source', () 
   expect(stderr).toMatch(/^TypeError: .*broken.*\n +at /)
 })
 
-it('stops with one line on a Node that lacks what it needs', () => {
-  const asNode18 = 'data:text/javascript,delete Array.prototype.toSorted'
-  const args = ['--import', asNode18, join(root, packageJson.bin.wirescope), 'decode']
+it('stops with one sentence on an older Node', () => {
+  const asNode24 = "data:text/javascript,Object.defineProperty(process.versions,'node',{value:'24.9.0'})"
+  const args = ['--import', asNode24, join(root, packageJson.bin.wirescope), 'decode']
   expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({
     status: 1,
     stdout: '',
-    stderr: `Wirescope needs Node.js 20.19+, 22.13+ or 24+, and this is ${process.versions.node}.\n`,
+    stderr: 'Wirescope needs Node.js 26 or newer, and this is 24.9.0.\n',
   })
 })
 

@@ -7,7 +7,7 @@ import type { SearchMatch } from '../../app/features/search/search-match.ts'
 import { createTextSearch } from '../../app/features/search/search-text.ts'
 import { listStems, readTextIndex } from '../../app/features/search/text-index.ts'
 import { UNITS } from '../../app/text/course.ts'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 import { queries } from './search-queries.json' with { type: 'json' }
 import { initialScripts, pagePaths, readPage, SITE } from './site-files.ts'
 

@@ -1,13 +1,13 @@
 /** Tests Ctrl+C on the built CLI while it reads a pipe. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { pcapFile } from '../../codec/testdata/traffic/files.ts'
 import { exchanges, scripted, toPackets } from '../../codec/testdata/traffic/scripted.ts'
 import { HAS_SIGNALS } from '../../codec/testdata/shell.ts'
 
-const COMMAND = fileURLToPath(new URL('../../lib/cli/wirescope.js', import.meta.url))
+const COMMAND = join(import.meta.dirname, '../../lib/cli/wirescope.js')
 const PACKETS = toPackets(scripted(exchanges(1, 2)))
 /** More than a pipe holds, so that the CLI is reading once they are written. They are not IP. */
 const FILLER = Array.from({ length: 1000 }, () => ({ time: PACKETS[0]!.time, bytes: new Uint8Array(1400) }))

@@ -139,8 +139,7 @@ freshTest.describe(() => {
     await startDrop(page, 'rebalance.pcap', Buffer.from(incidentBytes('certificate-expired')))
     await expectStored(page, [/^rebalance\.pcap/])
     // The file is read by a worker, whose script is held back here.
-    let release = (): void => undefined
-    const released = new Promise<void>((resolve) => (release = resolve))
+    const { promise: released, resolve: release }: PromiseWithResolvers<void> = Promise.withResolvers()
     await page.context().route(/worker[^/]*\.js$/, (route) => released.then(() => route.continue()))
     await page.reload({ waitUntil: 'commit' })
     const notice = () =>

@@ -55,8 +55,7 @@ test.describe('without scripts', () => {
 
 /** Opens a page and holds back its scripts. Returns a function that lets them load. */
 async function openWithoutScripts(page: Page, url: string): Promise<() => void> {
-  let release = (): void => undefined
-  const held = new Promise<void>((resolve) => (release = resolve))
+  const { promise: held, resolve: release }: PromiseWithResolvers<void> = Promise.withResolvers()
   await page.route('**/assets/*.js', async (route) => {
     await held
     await route.continue()

@@ -1,12 +1,12 @@
 /** Replaces `wirescope tap` in tests: serves the built site, and sends the frames of a capture when a spec says so. */
 import { createServer, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { FrameList, PcapngWriter, readConversation, type Connection } from '#sources'
-import { createStaticServer } from '../../cli/server/static-server.mjs'
+import { createStaticServer } from '../../cli/server/static-server.ts'
 import { captureBytes } from './conversation.ts'
 
-const site = fileURLToPath(new URL('../../dist', import.meta.url))
+const site = join(import.meta.dirname, '../../dist')
 const SECRET = 'kettle-and-spoon'
 
 interface Frame {

@@ -1,8 +1,8 @@
 /** Runs a command of the built CLI that serves a page: `tap` or `serve`. Shared by browser tests and tests of the package. */
 import { spawn, type ChildProcessWithoutNullStreams, type SpawnOptionsWithoutStdio } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 
-export const BUILT_CLI = fileURLToPath(new URL('../../lib/cli/wirescope.js', import.meta.url))
+export const BUILT_CLI = join(import.meta.dirname, '../../lib/cli/wirescope.js')
 
 export interface RunningCli {
   readonly child: ChildProcessWithoutNullStreams

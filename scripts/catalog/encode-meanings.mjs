@@ -25,8 +25,8 @@ function recordTables(records) {
     if (typeof recordType !== 'number' || (leading !== 'recordType' && leading !== 'frame')) continue
     // A record in a file has an id from the same numbering as the records of its topic.
     const key = kind === 'storage' ? kind : place.topic
-    if (!tables.has(key)) tables.set(key, { about: `What a record of ${place.topic} is.`, values: {} })
-    tables.get(key).values[recordType] = { name }
+    const table = tables.getOrInsert(key, { about: `What a record of ${place.topic} is.`, values: {} })
+    table.values[recordType] = { name }
   }
   return [...tables.values()]
 }

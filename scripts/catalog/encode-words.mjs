@@ -9,10 +9,7 @@
  */
 export function encodeWords(messages, words) {
   const numbers = new Map()
-  const number = (sentence) => {
-    if (!numbers.has(sentence)) numbers.set(sentence, numbers.size)
-    return numbers.get(sentence).toString(36)
-  }
+  const number = (sentence) => numbers.getOrInsert(sentence, numbers.size).toString(36)
   const lines = messages.map((schema) => {
     const cells = fieldsOf(schema).map((field) => (field.about ? number(field.about) : ''))
     return cells.some((cell) => cell !== '') ? `${schema.name} ${cells.join(',')}` : ''

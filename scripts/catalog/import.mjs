@@ -3,9 +3,8 @@
  * folder has Kafka's schema files. Our descriptions stay, and so do the versions that Kafka has removed. Kafka's
  * descriptions are never copied.
  */
-import { mkdirSync, realpathSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { indexText } from './index-text.mjs'
 import { planImport } from './plan-import.mjs'
@@ -67,5 +66,4 @@ function write(file, text) {
   writeFileSync(file, text)
 }
 
-const isCommand = process.argv[1] !== undefined && realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)
-if (isCommand) process.exitCode = importCatalog(process.argv.slice(2), console.log, console.error)
+if (import.meta.main) process.exitCode = importCatalog(process.argv.slice(2), console.log, console.error)

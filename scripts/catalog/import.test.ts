@@ -2,9 +2,8 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { copyTree, listFolder } from '../../cli/process/folders.mjs'
+import { copyTree, listFolder } from '../../cli/process/folders.ts'
 import { parseSchema } from '../../codec/schema/parse.ts'
 import { resolveMessage } from '../../codec/schema/resolve.ts'
 import type { ResolvedStruct, ResolvedType } from '../../codec/schema/types.ts'
@@ -13,8 +12,8 @@ import { importCatalog } from './import.mjs'
 
 type Json = Record<string, unknown> & { name: string; fields: Json[]; versions: string; validVersions: string }
 
-const tool = fileURLToPath(new URL('import.mjs', import.meta.url))
-const original = fileURLToPath(new URL('../../codec/catalog', import.meta.url))
+const tool = join(import.meta.dirname, 'import.mjs')
+const original = join(import.meta.dirname, '../../codec/catalog')
 const PARTS = ['messages', 'metadata', 'storage', 'apis.json', 'records.json']
 let temporary = ''
 let catalog = ''

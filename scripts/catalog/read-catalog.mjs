@@ -1,11 +1,10 @@
 /** Finds and reads the catalog's own JSON files. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 
 /** The folder that holds the catalog. */
-export const CATALOG = fileURLToPath(new URL('../../codec/catalog/', import.meta.url))
+export const CATALOG = join(import.meta.dirname, '../../codec/catalog')
 
 /** The folders with one JSON file per message. */
 const FOLDERS = ['messages', 'metadata', 'storage']

@@ -20,8 +20,7 @@ export function schemaChanges(ours, theirs) {
   for (const version of versionsIn(parseRange(theirs.validVersions))) {
     const after = flatten(theirs, version)
     if (known.has(version)) {
-      for (const change of differences(flatten(ours, version), after))
-        byChange.set(change, [...(byChange.get(change) ?? []), version])
+      for (const change of differences(flatten(ours, version), after)) byChange.getOrInsert(change, []).push(version)
       continue
     }
     const base = version - 1

@@ -36,7 +36,7 @@ export async function capture(filter, run) {
  */
 export async function captureToFile(file, ports, run) {
   const packets = await capture(ports.map((port) => `tcp port ${port}`).join(' or '), run)
-  for (const path of [CACHE, `${homedir()}/`, `${tmpdir()}/`])
+  for (const path of [`${CACHE}/`, `${homedir()}/`, `${tmpdir()}/`])
     if (packets.includes(path)) throw new Error(`The recording contains the path ${path}.`)
   const bytes = gzipSync(packets, { level: 9 })
   writeFileSync(file, bytes)

@@ -3,12 +3,11 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 
-const HERE = fileURLToPath(new URL('.', import.meta.url))
+const HERE = import.meta.dirname
 
 /** Holds Kafka's libraries, and the storage of running brokers. */
-export const CACHE = fileURLToPath(new URL('../../.cache/kafka/', import.meta.url))
+export const CACHE = join(import.meta.dirname, '../../.cache/kafka')
 export const LIBRARIES = join(CACHE, 'libs')
 
 /** The list of what to download. A copy beside the libraries shows that they are complete and of the same list. */

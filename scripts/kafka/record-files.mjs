@@ -7,9 +7,8 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
-import { copyTree, listFolder } from '../../cli/process/folders.mjs'
+import { copyTree, listFolder } from '../../cli/process/folders.ts'
 import { startKafka } from './brokers.mjs'
 import { CACHE, javaArguments, LIBRARIES } from './installed.mjs'
 
@@ -36,7 +35,7 @@ try {
       .map((name) => read(`${folder}/${name}`)),
   )
   const compressed = gzipSync(files.map((file) => `${JSON.stringify(file)}\n`).join(''), { level: 9 })
-  writeFileSync(fileURLToPath(new URL('../../codec/testdata/files/stored-files.jsonl.gz', import.meta.url)), compressed)
+  writeFileSync(join(import.meta.dirname, '../../codec/testdata/files/stored-files.jsonl.gz'), compressed)
   console.log(`${files.length} files, ${compressed.length} bytes`)
 } finally {
   await kafka.stop()

@@ -5,7 +5,6 @@
 // @ts-check
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import { startKafka } from './brokers.mjs'
 import { createProxies } from './proxy.mjs'
@@ -95,6 +94,6 @@ function linesWithBytes(output, recorded) {
 /** @param {string} name @param {object[]} entries */
 function write(name, entries) {
   const compressed = gzipSync(entries.map((entry) => `${JSON.stringify(entry)}\n`).join(''), { level: 9 })
-  writeFileSync(fileURLToPath(new URL(`../../codec/testdata/${name}.jsonl.gz`, import.meta.url)), compressed)
+  writeFileSync(join(import.meta.dirname, `../../codec/testdata/${name}.jsonl.gz`), compressed)
   console.log(`${name}: ${entries.length} lines, ${compressed.length} bytes`)
 }

@@ -5,7 +5,7 @@
 // @ts-check
 import { execFile } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { startKafka } from '../kafka/brokers.mjs'
 import { createProxies } from '../kafka/proxy.mjs'
@@ -17,10 +17,7 @@ const run = promisify(execFile)
 
 /** @param {string} script @param {string[]} options */
 const example = async (script, ...options) => {
-  const { stdout } = await run('node', [
-    fileURLToPath(new URL(`../../examples/${script}`, import.meta.url)),
-    ...options,
-  ])
+  const { stdout } = await run('node', [join(import.meta.dirname, `../../examples/${script}`), ...options])
   console.log(stdout.trimEnd())
 }
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { expect, it } from 'vitest'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 
 const INDEX = 'codec/index.ts'
 const NAME_LIST = /^(?:import|export) (?:type )?\{([^}]*)\} from '([^']+)'/gm

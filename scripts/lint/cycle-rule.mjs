@@ -32,8 +32,9 @@ function findChain(file, goal, seen) {
   if (file === goal) return [file]
   if (seen.has(file)) return undefined
   seen.add(file)
-  const imports = importsByFile.get(file) ?? (existsSync(file) ? parseImports(file, readFileSync(file, 'utf8')) : [])
-  importsByFile.set(file, imports)
+  const imports = importsByFile.getOrInsertComputed(file, () =>
+    existsSync(file) ? parseImports(file, readFileSync(file, 'utf8')) : [],
+  )
   for (const { target } of imports) {
     const chain = findChain(target, goal, seen)
     if (chain) return [file, ...chain]

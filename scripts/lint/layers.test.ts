@@ -1,7 +1,7 @@
 /** Tests which imports the layers allow. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 import { CLI_LAYERS, CODEC_LAYERS, importObjection } from './layers.mjs'
 
 describe('importObjection', () => {
@@ -44,7 +44,7 @@ describe('importObjection', () => {
     ['cli/input/read-inputs.ts', '../listing/printer.ts'],
     ['cli/commands/send.ts', '../testing/fake-io.ts'],
     ['cli/loose.ts', './process/io.ts'],
-    ['codec/catalog/apis.ts', '../../cli/process/folders.mjs'],
+    ['codec/catalog/apis.ts', '../../cli/process/folders.ts'],
     ['cli/main.ts', 'pako'],
     ['cli/main.ts', 'fs'],
     ['codec/index.ts', '../cli/run.ts'],

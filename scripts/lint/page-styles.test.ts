@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { expect, it } from 'vitest'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 
 const FILES = listFolder('app', { recursive: true })
 /** A selector that is one class, and so applies wherever that class is used. */

@@ -8,7 +8,7 @@ import { relative, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { Stryker } from '@stryker-mutator/core'
 import { Instrumenter } from '@stryker-mutator/instrumenter'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 import { draw, nameOf } from './draw.mjs'
 
 /** The folders whose sources are changed. The tests in the same folder must notice the changes. */

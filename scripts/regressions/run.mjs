@@ -3,10 +3,9 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { constants, gunzipSync } from 'node:zlib'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 import { CliProcess } from './cli-process.mjs'
 import { listDifferences, readResult } from './results.mjs'
 
@@ -16,7 +15,7 @@ Lists each input whose bytes, frames, error messages, findings or exit status di
 Both checkouts must be built. Texts from the property tests are added, unless --no-generated is given.
 Exits with 1 if an input differs.`
 
-const ROOT = fileURLToPath(new URL('../../', import.meta.url))
+const ROOT = join(import.meta.dirname, '../..')
 const GENERATED = join(ROOT, '.cache/generated-texts')
 const FORMATS = { decode: 'json', frames: 'jsonl', summary: 'json' }
 const PROGRESS_INTERVAL = 100

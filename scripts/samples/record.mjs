@@ -6,7 +6,7 @@
 // @ts-check
 import { writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { startKafka } from '../kafka/brokers.mjs'
 import { capture } from '../kafka/capture.mjs'
@@ -42,7 +42,7 @@ async function record(file, { brokers, settings, topics, before, run }) {
     await before?.()
     const packets = await capture('tcp portrange 9092-9094', run)
     const bytes = file.endsWith('.gz') ? gzipSync(packets, { level: 9 }) : packets
-    writeFileSync(fileURLToPath(new URL(`../../${file}`, import.meta.url)), bytes)
+    writeFileSync(join(import.meta.dirname, `../../${file}`), bytes)
     console.log(`${file}: ${bytes.length} bytes`)
   } finally {
     await kafka.stop()

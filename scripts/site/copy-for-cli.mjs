@@ -5,7 +5,7 @@
 // @ts-check
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { copyTree, listFolder } from '../../cli/process/folders.mjs'
+import { copyTree, listFolder } from '../../cli/process/folders.ts'
 
 const FROM = 'dist'
 const TO = join('lib', 'site')

@@ -6,7 +6,7 @@ import { gfmHeadingId } from 'marked-gfm-heading-id'
 import type { Plugin } from 'vite'
 import { kipHref } from '../../app/text/kip-links.tsx'
 import { articleHref } from '../../app/text/reference/articles.ts'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 
 const QUERY = '?manual'
 const CONTENTS_MODULE = 'virtual:manual-contents'

@@ -2,7 +2,7 @@
 // @ts-check
 import { once } from 'node:events'
 import { chromium } from '@playwright/test'
-import { createStaticServer } from '../../cli/server/static-server.mjs'
+import { createStaticServer } from '../../cli/server/static-server.ts'
 import { findBrowser } from '../../e2e/support/find-browser.mjs'
 
 /** @type {Record<string, { url: string, prepare: (page: import('@playwright/test').Page) => Promise<unknown> }>} */

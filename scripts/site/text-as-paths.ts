@@ -43,13 +43,9 @@ const { resolve } = createRequire(import.meta.url)
 const fonts = new Map<string, Font>()
 
 function fontOf({ font, weight }: TextStyle): Font {
-  const key = `${font} ${weight}`
-  let found = fonts.get(key)
-  if (!found) {
+  return fonts.getOrInsertComputed(`${font} ${weight}`, () => {
     const file = create(readFileSync(resolve(FILES[font])))
     if (!('getVariation' in file)) throw new TypeError(`${FILES[font]} is a collection of fonts`)
-    found = file.getVariation({ wght: weight })
-    fonts.set(key, found)
-  }
-  return found
+    return file.getVariation({ wght: weight })
+  })
 }

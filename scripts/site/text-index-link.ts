@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import type { Plugin } from 'vite'
 import { TEXT_INDEX_META } from '../../app/features/search/text-index-meta.ts'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 
 const BUILT_ASSETS = 'dist/assets'
 

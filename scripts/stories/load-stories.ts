@@ -31,12 +31,9 @@ export function resolveStory(name: string): Promise<ResolvedVariant> {
   const [id, variantId] = name.split('/')
   const variant = STORIES.find((story) => story.id === id)?.variants.find((one) => (variantId ?? one.id) === one.id)
   if (!variant) throw new RangeError(`There is no story ${name}.`)
-  if (!resolved.has(variant))
-    resolved.set(
-      variant,
-      readRecording(variant.recording).then((recording) => resolveVariant(variant, recording)),
-    )
-  return resolved.get(variant)!
+  return resolved.getOrInsertComputed(variant, async () =>
+    resolveVariant(variant, await readRecording(variant.recording)),
+  )
 }
 
 /** What search, the course and links to steps need. */

@@ -1,10 +1,10 @@
 /** Finds in the sources what works on Linux, but not on macOS, on Windows or in an unusual path. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 
 /** These name what the rules forbid, or are what the rules advise. */
-const EXEMPT = /node_modules|portable\.test|caret-keys|scroll-hold|^cli\/process\/folders\.mjs/
+const EXEMPT = /node_modules|portable\.test|caret-keys|scroll-hold|^cli\/process\/folders\.ts/
 
 const SOURCES = ['app', 'bench', 'cli', 'codec', 'e2e', 'scripts']
   .flatMap((folder) => listFolder(folder, { recursive: true }).map((name) => `${folder}/${name}`))
@@ -49,7 +49,7 @@ describe.each([
     right: "fileURLToPath(new URL('a', import.meta.url))",
   },
   {
-    rule: 'folders are listed and copied with cli/process/folders.mjs, which leaves out files such as .DS_Store',
+    rule: 'folders are listed and copied with cli/process/folders.ts, which leaves out files such as .DS_Store',
     fault: /\b(?:readdir|opendir|cp)(?:Sync)?\(/,
     wrong: 'readdirSync(folder)',
     right: 'listFolder(folder)',

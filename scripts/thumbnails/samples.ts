@@ -29,9 +29,7 @@ const [MAX_LINES, MAX_LINE_LETTERS] = [3, 27]
 const CLAUSES: Readonly<Partial<Record<ArrowRow['kind'], string>>> = { request: 'Acks', response: 'BaseOffset' }
 
 async function framesOf(text: string, schemas: Schemas | undefined): Promise<FoundFrame[]> {
-  const frames: FoundFrame[] = []
-  for await (const frame of (await findFrames(text, { schemas })).frames) frames.push(frame)
-  return frames
+  return Array.fromAsync((await findFrames(text, { schemas })).frames)
 }
 
 /** Fills lines with words, each of which is a few spans. */

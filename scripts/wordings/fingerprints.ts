@@ -13,10 +13,9 @@ class Fingerprints {
   readonly #entries = new Map<string, { codes: Set<number>; clients: number }>()
 
   add(key: string, { code, client }: Wording): void {
-    const entry = this.#entries.get(key) ?? { codes: new Set(), clients: 0 }
+    const entry = this.#entries.getOrInsert(key, { codes: new Set(), clients: 0 })
     entry.codes.add(code)
     entry.clients |= 1 << CLIENTS.indexOf(client)
-    this.#entries.set(key, entry)
   }
 
   format(): string {

@@ -7,7 +7,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, writeFileSync } from 'node:fs'
 import { delimiter, join, resolve } from 'node:path'
 import { runnerImport } from 'vite'
-import { listFolder } from '../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.ts'
 import { LIBRARIES } from '../kafka/installed.mjs'
 import { readGoWordings, readJavaWordings, readKafkaJsWordings, readLibrdkafkaWordings } from './client-wordings.mjs'
 

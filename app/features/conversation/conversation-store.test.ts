@@ -1,26 +1,15 @@
 import { readFileSync } from 'node:fs'
 import { expose, wrap } from 'comlink'
 import { expect, it, onTestFinished } from 'vitest'
-import { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
 import { ReaderHost } from '../../workers/conversation/reader-host.ts'
 import { Stopped } from '../../workers/worker-client.ts'
 import { Conversation } from './conversation-store.ts'
-
-/** Node 20 clones a File as a Blob, without its name. */
-class Reader extends ConversationReader {
-  override open(files: readonly File[], filter: string) {
-    return super.open(
-      files.map((blob) => new File([blob], 'sample.pcap')),
-      filter,
-    )
-  }
-}
 
 /** Opens a sample with a real reader at the other end of a channel. */
 function openSample(name: string, filter: string, selected: number | null = null) {
   const { port1, port2 } = new MessageChannel()
   const emit = wrap<(reply: unknown) => void>(port2)
-  expose(new ReaderHost((reply) => void emit(reply), Reader), port2)
+  expose(new ReaderHost((reply) => void emit(reply)), port2)
   const worker = Object.assign(port1, { terminate: () => port1.close() }) as unknown as Worker
   const conversation = new Conversation(() => worker)
   onTestFinished(() => conversation.close())

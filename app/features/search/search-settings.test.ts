@@ -1,7 +1,7 @@
 // @module-tag slow
 import { readFileSync } from 'node:fs'
 import { beforeAll, expect, it } from 'vitest'
-import { listFolder } from '../../../cli/process/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.ts'
 import { SETTING_NAMES } from '../../../codec/index.ts'
 import { someOf } from '../../../codec/testdata/runs.ts'
 import { listDescribedSettings } from '../../text/reference/settings.ts'

@@ -1,6 +1,6 @@
 /** Many differences, counted by field. Each count is a button that steps through its differences. */
 import { useMemo, useRef } from 'react'
-import { DIFFERENCE_LABELS, formatNumber, groupByKey, type Pair } from '../../../codec/index.ts'
+import { DIFFERENCE_LABELS, formatNumber, type Pair } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { LOW, NARROW } from '../../ui/use-media.ts'
 import { baseName } from '../../viewer/tree/row-labels.ts'
@@ -27,7 +27,7 @@ interface FieldCountsProps {
 export function FieldCounts({ differences, selected, slot }: FieldCountsProps) {
   const line = useRef<HTMLDivElement>(null)
   const rarestFirst = useMemo(
-    () => [...groupByKey(differences, labelDifference)].sort(([, a], [, b]) => a.length - b.length),
+    () => [...Map.groupBy(differences, labelDifference)].sort(([, a], [, b]) => a.length - b.length),
     [differences],
   )
   if (differences.length < MIN_DIFFERENCES) return null

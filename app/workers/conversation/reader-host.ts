@@ -11,10 +11,7 @@ type Emit = (reply: ConversationReply) => void
 export class ReaderHost {
   reader: ConversationReader
 
-  constructor(
-    private readonly emit: Emit,
-    private readonly Reader = ConversationReader,
-  ) {
+  constructor(private readonly emit: Emit) {
     this.reader = this.#createReader(emit)
   }
 
@@ -50,7 +47,7 @@ export class ReaderHost {
 
   /** Creates a reader whose updates are ignored once it has been replaced. */
   #createReader(emit: Emit): ConversationReader {
-    const reader: ConversationReader = new this.Reader((reply) => {
+    const reader: ConversationReader = new ConversationReader((reply) => {
       if (this.reader === reader) emit(reply)
     })
     return reader

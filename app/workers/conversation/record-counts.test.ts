@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { listFolder } from '../../../cli/process/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.ts'
 import { runWith } from '../../../cli/testing/fake-io.ts'
 import { someOf } from '../../../codec/testdata/runs.ts'
 import { ORDERS_ID, topicIdCaptures } from '../../../codec/testdata/topic-id-captures.ts'

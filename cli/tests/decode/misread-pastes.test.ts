@@ -1,7 +1,7 @@
 /** Pastes and files in the shapes of bug reports, each with its right result. codec/testdata/README.md describes them. */
 // @module-tag slow
 import { readFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { type Outcome, runWith } from '../../testing/fake-io.ts'
 import { processIo } from '../../process/io.ts'
@@ -56,11 +56,11 @@ interface Explained {
   readonly name: string
 }
 
-const TESTDATA = fileURLToPath(new URL('../../../codec/testdata/', import.meta.url))
-const FOLDER = `${TESTDATA}paste/keys-and-values/`
-const MIXED = `${TESTDATA}mixed-texts/`
+const TESTDATA = join(import.meta.dirname, '../../../codec/testdata')
+const FOLDER = `${TESTDATA}/paste/keys-and-values/`
+const MIXED = `${TESTDATA}/mixed-texts/`
 
-const pastes = readFileSync(`${TESTDATA}paste/misread-pastes.jsonl`, 'utf8')
+const pastes = readFileSync(`${TESTDATA}/paste/misread-pastes.jsonl`, 'utf8')
   .trim()
   .split('\n')
   .map((line) => JSON.parse(line) as Expected & { name: string; input: string; args: string[] })
@@ -155,7 +155,7 @@ const parseLines = ({ out }: Outcome) =>
     .split('\n')
     .map((line) => JSON.parse(line) as { latencyMs?: number | null; value?: unknown })
 
-it.each([FOLDER, MIXED, `${TESTDATA}paste/bytes-in-prose/`, `${TESTDATA}paste/schema-edits/`].flatMap(filesOf))(
+it.each([FOLDER, MIXED, `${TESTDATA}/paste/bytes-in-prose/`, `${TESTDATA}/paste/schema-edits/`].flatMap(filesOf))(
   '$file',
   async ({ folder, file, args, ...expected }) => {
     const { records, latencies, values, hides } = expected
@@ -197,13 +197,13 @@ it('keeps a guess a guess in rows, in JSON Lines, and when those are read again'
 })
 
 it('says that Node has truncated a value', async () => {
-  const text = readFileSync(`${TESTDATA}paste/bytes-in-prose/logged-message.txt`)
+  const text = readFileSync(`${TESTDATA}/paste/bytes-in-prose/logged-message.txt`)
   expect((await runWith(['decode'], text)).out).toContain('50 bytes, truncated')
   expect((await runWith(['records'], text)).notes).toContain('is truncated')
 })
 
 it('takes the schemas that lie beside a sample capture', async () => {
-  const sample = `${TESTDATA}../../public/captures/samples/avro-protobuf`
+  const sample = `${TESTDATA}/../../public/captures/samples/avro-protobuf`
   const args = ['records', `${sample}.pcap`, '--schemas', `${sample}.schemas.json`, '-f', 'jsonl']
   const { out } = await runWith(args, '', { read, chunks, filesIn })
   expect(out).toMatch(/"valueFormat":"avro".*"valueMatch":"id"[^]*"valueFormat":"protobuf"/)

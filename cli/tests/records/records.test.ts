@@ -253,8 +253,7 @@ describe('--registry', () => {
   async function whileServing(args: readonly string[], use: (notes: string) => Promise<void>) {
     const { read, chunks } = processIo()
     let notes = ''
-    let stop = (): void => undefined
-    const stopped = new Promise<void>((resolve) => (stop = resolve))
+    const { promise: stopped, resolve: stop }: PromiseWithResolvers<void> = Promise.withResolvers()
     const outcome = runWith(args, '', {
       read,
       chunks,

@@ -6,7 +6,7 @@
  * Symptoms that are alike join if they have the same cause. Without a cause, they must also be near in time, and not be
  * known to have different origins. `joined-finding.ts` words the result.
  */
-import { groupBy, groupByKey, maxBy } from '../../bytes/lists.ts'
+import { groupBy, maxBy } from '../../bytes/lists.ts'
 import type { FindingCode } from './codes.ts'
 import { sharedTime, splitAtPauses } from './episodes.ts'
 import type { Position, RuleResult } from './finding.ts'
@@ -82,7 +82,7 @@ export class IncidentFinder {
       return result && toSymptom(this.traffic, whole.code, result)
     }
 
-    return [...groupByKey(episodes, (frames) => this.#findCause(narrow(frames), causes))].flatMap(([cause, own]) => {
+    return [...Map.groupBy(episodes, (frames) => this.#findCause(narrow(frames), causes))].flatMap(([cause, own]) => {
       const symptom = own.length === episodes.length ? whole : narrow(own.flat())
       return symptom ? Object.assign(symptom, { cause }) : []
     })

@@ -2,7 +2,7 @@
 // @module-tag slow
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { listFolder } from '../../../cli/process/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.ts'
 import { decodeFrame, hexDecode } from '../../index.ts'
 import type { FrameLine } from '../../output/writers/line-types.ts'
 import { readExchanges, readRecords, summarise } from '../../public/read-capture.ts'

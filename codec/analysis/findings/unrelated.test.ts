@@ -1,7 +1,7 @@
 /** A harmless oddity or an unrelated event leaves the findings of every recording as they were. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { listFolder } from '../../../cli/process/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.ts'
 import {
   apiName,
   decodeAs,

@@ -29,9 +29,7 @@ beforeEach(() => void decoded.splice(0))
 
 const find = async (input: string | Uint8Array, options?: FindOptions) => {
   const { frames, ...found } = await findFrames(input, options)
-  const all: FoundFrame[] = []
-  for await (const frame of frames) all.push(frame)
-  return { ...found, frames: all }
+  return { ...found, frames: await Array.fromAsync(frames) }
 }
 
 /** Requests for metadata and their responses. The ids are large, because small ones make a response look like a Produce request. */

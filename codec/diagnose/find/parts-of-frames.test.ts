@@ -15,9 +15,7 @@ import {
 } from '../../index.ts'
 
 async function framesOf(input: string): Promise<FoundFrame[]> {
-  const frames: FoundFrame[] = []
-  for await (const frame of (await findFrames(input)).frames) frames.push(frame)
-  return frames
+  return Array.fromAsync((await findFrames(input)).frames)
 }
 
 const example = (name: string, side: Side, version: number) => exampleFrame(getApi(name)!, side, version)

@@ -22,9 +22,7 @@ import {
 import { schemasOf } from '../../testdata/values.ts'
 
 async function framesOf(input: string | Uint8Array, options?: FindOptions): Promise<FoundFrame[]> {
-  const frames: FoundFrame[] = []
-  for await (const frame of (await findFrames(input, options)).frames) frames.push(frame)
-  return frames
+  return Array.fromAsync((await findFrames(input, options)).frames)
 }
 
 const VALUE = 'reading:record-value'

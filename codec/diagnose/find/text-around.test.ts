@@ -34,8 +34,7 @@ const before = (prefix: string, text: string): string => text.replace(/^/gm, pre
 
 async function read(text: string) {
   const { input, frames } = await findFrames(text)
-  const found = []
-  for await (const frame of frames) found.push(frame)
+  const found = await Array.fromAsync(frames)
   const notes = isInputProblem(input) ? '' : describeReading(input).join(' ')
   return { found, notes, hex: found.map(({ bytes }) => hexEncode(bytes)), sides: found.map(({ spec }) => spec.side) }
 }

@@ -3,9 +3,7 @@ import { exampleFrame, findFrames, getApi, hexEncode, listApis, stableVersion } 
 import { someApis, someOf } from '../../testdata/runs.ts'
 
 async function find(...lines: string[]) {
-  const frames = []
-  for await (const frame of (await findFrames(lines.join('\n'))).frames) frames.push(frame)
-  return frames
+  return Array.fromAsync((await findFrames(lines.join('\n'))).frames)
 }
 
 const split = async (...lines: string[]) => (await find(...lines)).map(({ bytes }) => hexEncode(bytes))

@@ -8,9 +8,7 @@ const line = (data: string) =>
   `{"level":"DEBUG","logger":"kafkajs","message":"[Connection] Response CreateTopics(key: 19, version: 3)","error":"no","correlationId":4,"payload":{"type":"Buffer","data":[${data}`
 
 async function framesIn(text: string) {
-  const frames = []
-  for await (const frame of (await findFrames(text, { spans: true })).frames) frames.push(frame)
-  return frames
+  return Array.fromAsync((await findFrames(text, { spans: true })).frames)
 }
 
 it('reads the API, version and correlation id from the line of each payload', async () => {

@@ -9,9 +9,7 @@ import type { FrameLine } from '../../output/writers/line-types.ts'
 import { readExchanges } from '../../public/read-capture.ts'
 
 async function readAll(name: string) {
-  const exchanges = []
-  for await (const one of readExchanges(readFileSync(`codec/testdata/logs/recipes/${name}.gz`))) exchanges.push(one)
-  return exchanges
+  return Array.fromAsync(readExchanges(readFileSync(`codec/testdata/logs/recipes/${name}.gz`)))
 }
 
 const captured = await readAll('run.pcap')

@@ -9,9 +9,7 @@ import { explainText } from '../../explain/explain-text.ts'
 const load = (name: string): string => gunzipSync(readFileSync(`codec/testdata/logs/wire/${name}.gz`)).toString()
 
 async function read(text: string) {
-  const found = []
-  for await (const frame of (await findFrames(text)).frames) found.push(frame)
-  return found
+  return Array.fromAsync((await findFrames(text)).frames)
 }
 
 it.each(['java', 'kafka-python-2', 'kafka-python-3'].flatMap((name) => [1, 3].map((count) => [name, count] as const)))(

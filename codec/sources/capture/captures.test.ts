@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import { listFolder } from '../../../cli/process/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.ts'
 import { FrameList, getApi, hexEncode, readConversation } from '../../index.ts'
 import { chunksOf } from '../../testdata/traffic/found-frames.ts'
 

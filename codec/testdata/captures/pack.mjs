@@ -6,16 +6,15 @@
 import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
-import { listFolder } from '../../../cli/process/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.ts'
 
 const [folder] = process.argv.slice(2)
 if (folder === undefined) {
   console.error('usage: node codec/testdata/captures/pack.mjs <captures>')
   process.exit(1)
 }
-const here = fileURLToPath(new URL('.', import.meta.url))
+const here = import.meta.dirname
 /** @type {string[]} */
 const lines = []
 for (const file of listFolder(folder).filter((name) => /\.pcap(ng)?$/.test(name))) {

@@ -5,9 +5,8 @@
 // @ts-check
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import { listFolder } from '../../../cli/process/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.ts'
 
 const [captures] = process.argv.slice(2)
 if (captures === undefined) {
@@ -15,7 +14,7 @@ if (captures === undefined) {
   process.exit(1)
 }
 const folder = captures
-const here = fileURLToPath(new URL('.', import.meta.url))
+const here = import.meta.dirname
 
 /** APIs with a structure in a bytes field, and the parts of the dissection that describe it. */
 const NESTING_APIS = ['JoinGroup', 'SyncGroup', 'DescribeGroups', 'SaslAuthenticate', 'PushTelemetry']

@@ -1,6 +1,6 @@
 /** Every pasted text among the fixtures, by name. For tests only. */
 import { readFileSync } from 'node:fs'
-import { listFolder } from '../../../cli/process/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.ts'
 import { caseFiles } from '../case-files.ts'
 import { formSamples, inputSamples } from './samples.ts'
 

@@ -5,16 +5,15 @@
 // @ts-check
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
-import { listFolder } from '../../../cli/process/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.ts'
 
 const [vectors, schemas] = process.argv.slice(2)
 if (vectors === undefined || schemas === undefined) {
   console.error('usage: node codec/testdata/vectors/pack.mjs <vectors> <schemas>')
   process.exit(1)
 }
-const here = fileURLToPath(new URL('.', import.meta.url))
+const here = import.meta.dirname
 
 /** @param {string} file */
 const lines = (file) =>

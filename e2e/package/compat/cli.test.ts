@@ -3,7 +3,7 @@ import { readFileSync, statSync } from 'node:fs'
 import { posix } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { FileError } from '../../../cli/process/command.ts'
-import { listFolder } from '../../../cli/process/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.ts'
 import { runWith } from '../../../cli/testing/fake-io.ts'
 import type { Io } from '../../../cli/process/io.ts'
 import {

@@ -9,10 +9,9 @@ import { once } from 'node:events'
 import { existsSync, mkdirSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import { CACHE, JVM_OPTIONS, LIBRARIES } from '../installed.mjs'
 
-const HERE = fileURLToPath(new URL('.', import.meta.url))
+const HERE = import.meta.dirname
 const FOLDER = join(CACHE, 'incident-clients')
 const STREAMS = join(FOLDER, 'kafka-streams-4.4.0.jar')
 const PYTHON = join(FOLDER, 'python', 'bin', 'python')

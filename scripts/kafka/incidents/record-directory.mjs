@@ -4,12 +4,12 @@
  */
 import { execFileSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { startKafka } from '../brokers.mjs'
 import { installPythonClients, ready, startClient } from './clients.mjs'
 import { TEAMS, topicsOf } from './large.mjs'
 
-const ARCHIVE = fileURLToPath(new URL('../../../bench/log-directory.tar.gz', import.meta.url))
+const ARCHIVE = join(import.meta.dirname, '../../../bench/log-directory.tar.gz')
 const WORK_MS = 240_000
 
 installPythonClients()

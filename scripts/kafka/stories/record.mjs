@@ -8,14 +8,13 @@ import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { delimiter, join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { fileURLToPath } from 'node:url'
-import { listFolder } from '../../../cli/process/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.ts'
 import { freePorts, startKafka } from '../brokers.mjs'
 import { captureToFile } from '../capture.mjs'
 import { CACHE, JVM_OPTIONS, LIBRARIES } from '../installed.mjs'
 import { createProxies } from '../proxy.mjs'
 
-const HERE = fileURLToPath(new URL('.', import.meta.url))
+const HERE = import.meta.dirname
 const CLASSES = join(CACHE, 'story-classes')
 const CLASS_PATH = [join(LIBRARIES, '*'), CLASSES].join(delimiter)
 const PRODUCE = 0

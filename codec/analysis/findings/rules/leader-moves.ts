@@ -1,5 +1,4 @@
 /** The moves of leaders that an outage explains: away from a broker before a controlled stop, and back after its return. */
-import { groupByKey } from '../../../bytes/lists.ts'
 import { ERROR } from '../../../catalog/api-keys.ts'
 import type { Micros } from '../../../conversation/units.ts'
 import type { ClusterModel } from '../../model/model.ts'
@@ -46,8 +45,8 @@ export class OwnMoves {
     const { leaderChanges } = model.partitions
     const away = leaderChanges.filter((move) => isHandover(absence, move))
     const back = leaderChanges.filter(({ to, time }) => to === node && time > start && time < end + MAX_RETURN_MICROS)
-    const firstBack = [...groupByKey(back, ({ partition }) => partition).values()].map(([first]) => first!)
-    this.#byPartition = groupByKey(leaderChanges, ({ partition }) => partition)
+    const firstBack = [...Map.groupBy(back, ({ partition }) => partition).values()].map(([first]) => first!)
+    this.#byPartition = Map.groupBy(leaderChanges, ({ partition }) => partition)
     this.start = away[0]?.time ?? start
     this.#own = new Set([...away, ...firstBack.filter(({ partition }) => (partition.replicas?.[0] ?? node) === node)])
   }

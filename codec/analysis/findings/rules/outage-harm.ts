@@ -1,5 +1,5 @@
 /** What the other brokers' clients notice of one that is gone: requests that wait, refused writes, records out of reach. */
-import { groupByKey, maxBy, unique } from '../../../bytes/lists.ts'
+import { maxBy, unique } from '../../../bytes/lists.ts'
 import { formatDuration, formatNames } from '../../../bytes/quantities.ts'
 import { API, apiName } from '../../../catalog/api-keys.ts'
 import type { Micros } from '../../../conversation/units.ts'
@@ -40,7 +40,7 @@ const hasReplicaOn = ({ replicas, isListed }: Partition, node: number | null): b
 export function findHarm(model: ClusterModel, sight: Sight, all: readonly Absence[]): Map<Absence, HarmToWrites> {
   if (all.length === 0) return new Map()
   const { short, unverified } = listRefusals(model)
-  const standstills = groupByKey(listStandstills(model, sight), ({ partition, start }) => {
+  const standstills = Map.groupBy(listStandstills(model, sight), ({ partition, start }) => {
     const possible = all.filter(
       ({ node, earliest, end = Infinity }) => start >= earliest && start < end && hasReplicaOn(partition, node),
     )

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { listFolder } from '../../../../cli/process/folders.mjs'
+import { listFolder } from '../../../../cli/process/folders.ts'
 import {
   checkResponse,
   decodeAs,

@@ -2,19 +2,15 @@
  * Serves a folder like GitHub Pages: adds the slash after folders, sends 404.html for missing files, compresses text, and
  * sends nothing from outside the folder. The CLI serves its page with it, and `npm start` the whole site.
  */
-// @ts-check
 import { createReadStream } from 'node:fs'
 import { readFile, stat } from 'node:fs/promises'
-import { createRequire } from 'node:module'
+import type { RequestListener, Server, ServerResponse } from 'node:http'
 import { extname, join, posix, resolve, sep } from 'node:path'
 import { pipeline } from 'node:stream'
 import { promisify } from 'node:util'
+import { node } from '../process/node-modules.ts'
 
-/** The CLI includes this file, and importing `node:http` would delay the start of every command. */
-const load = createRequire(import.meta.url)
-
-/** @type {Readonly<Record<string, string>>} */
-const CONTENT_TYPES = {
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -35,26 +31,23 @@ const IMMUTABLE = { 'cache-control': 'max-age=31536000, immutable' }
 
 /**
  * A server for everything in `folder`, as a public host has it. It does not listen yet.
- * @param {string} folder
- * @param {string} [mount] the path under which it serves the folder, with a slash at both ends: `/` or `/wirescope/`
+ * `mount` is the path under which it serves the folder, with a slash at both ends: `/` or `/wirescope/`.
  */
-export function createStaticServer(folder, mount = '/') {
+export function createStaticServer(folder: string, mount = '/'): Server {
   // A frame with a sandbox has no origin, and an embed in it loads its scripts from here.
-  /** @type {typeof import('node:http')} */
-  const { createServer } = load('node:http')
-  return createServer(createFileHandler(folder, { mount, headers: { 'access-control-allow-origin': '*' } }))
+  return node.http.createServer(createFileHandler(folder, { mount, headers: { 'access-control-allow-origin': '*' } }))
 }
 
-/**
- * Responds with the files of a folder.
- * @param {string} folder
- * @param {object} options
- * @param {string} [options.mount]
- * @param {string} [options.page] the file that is sent for URLs of pages that have no file of their own
- * @param {Readonly<Record<string, string>>} [options.headers] sent with each response
- * @returns {import('node:http').RequestListener}
- */
-export function createFileHandler(folder, { mount = '/', page, headers = {} }) {
+interface FileOptions {
+  mount?: string
+  /** The file that is sent for URLs of pages that have no file of their own. */
+  page?: string
+  /** Sent with each response. */
+  headers?: Readonly<Record<string, string>>
+}
+
+/** Responds with the files of a folder. */
+export function createFileHandler(folder: string, { mount = '/', page, headers = {} }: FileOptions): RequestListener {
   const root = resolve(folder)
   return (request, response) => {
     if (request.method !== 'GET' && request.method !== 'HEAD') {
@@ -76,17 +69,17 @@ export function createFileHandler(folder, { mount = '/', page, headers = {} }) {
   }
 }
 
-/**
- * @typedef {object} Reply
- * @property {number} status
- * @property {Record<string, string | number>} headers
- * @property {string} [file]
- * @property {number} [changed] when the file was last written
- * @property {Buffer} [body] what is sent in place of the file
- */
+interface Reply {
+  status: number
+  headers: Record<string, string | number>
+  file?: string
+  /** When the file was last written. */
+  changed?: number
+  /** What is sent in place of the file. */
+  body?: Buffer
+}
 
-/** @param {string} root @param {string} mount @param {string} url @returns {Promise<Reply>} */
-async function findReply(root, mount, url) {
+async function findReply(root: string, mount: string, url: string): Promise<Reply> {
   const [rawPath = '/', ...query] = url.split('?')
   const path = readPath(rawPath)
   if (path === undefined) return { status: 400, headers: {} }
@@ -103,11 +96,8 @@ async function findReply(root, mount, url) {
   return (await fileReply(200, target)) ?? (await fileReply(200, `${target}.html`)) ?? notFound(root)
 }
 
-/**
- * The decoded path without `..`, double slashes and the like; `undefined` if it is not valid.
- * @param {string} raw
- */
-function readPath(raw) {
+/** The decoded path without `..`, double slashes and the like; `undefined` if it is not valid. */
+function readPath(raw: string): string | undefined {
   try {
     const path = decodeURIComponent(raw)
     return path.startsWith('/') && !/[\0\\]/.test(path) ? posix.normalize(path) : undefined
@@ -116,18 +106,15 @@ function readPath(raw) {
   }
 }
 
-/** @param {string} path @param {string[]} query @returns {Reply} */
-function redirect(path, query) {
+function redirect(path: string, query: readonly string[]): Reply {
   return { status: 301, headers: { location: query.length === 0 ? path : `${path}?${query.join('?')}` } }
 }
 
-/** @param {string} root @returns {Promise<Reply>} */
-async function notFound(root) {
+async function notFound(root: string): Promise<Reply> {
   return (await fileReply(404, join(root, '404.html'))) ?? { status: 404, headers: {} }
 }
 
-/** @param {number} status @param {string} file @returns {Promise<Reply | undefined>} */
-async function fileReply(status, file) {
+async function fileReply(status: number, file: string): Promise<Reply | undefined> {
   const found = await stat(file).catch(() => undefined)
   if (found?.isFile() !== true) return undefined
   const type = CONTENT_TYPES[extname(file).toLowerCase()] ?? 'application/octet-stream'
@@ -135,23 +122,20 @@ async function fileReply(status, file) {
   return { status, headers, file, changed: found.mtimeMs }
 }
 
-/** Compressed files by name and time of change. @type {Map<string, Buffer>} */
-const compressed = new Map()
+/** Compressed files by name and time of change. */
+const compressed = new Map<string, Buffer>()
 
-/** The reply with its text compressed. @param {Reply} reply @returns {Promise<Reply>} */
-async function compress(reply) {
+/** The reply with its text compressed. */
+async function compress(reply: Reply): Promise<Reply> {
   const { headers, file, changed } = reply
   if (file === undefined || !/^text|json|svg/.test(String(headers['content-type']))) return reply
   const key = `${changed} ${file}`
-  /** @type {typeof import('node:zlib')} */
-  const { gzip } = load('node:zlib')
-  const body = compressed.get(key) ?? (await promisify(gzip)(await readFile(file)))
+  const body = compressed.get(key) ?? (await promisify(node.zlib.gzip)(await readFile(file)))
   compressed.set(key, body)
   return { ...reply, headers: { ...headers, 'content-encoding': 'gzip', 'content-length': body.length }, body }
 }
 
-/** @param {import('node:http').ServerResponse} response @param {Reply} reply @param {boolean} headOnly */
-function send(response, { status, headers, file, body }, headOnly) {
+function send(response: ServerResponse, { status, headers, file, body }: Reply, headOnly: boolean): void {
   response.writeHead(status, {
     'x-content-type-options': 'nosniff',
     'cache-control': 'no-cache',

@@ -1,5 +1,4 @@
-/** Lists and copies folders for the CLI, the build and the tests. It is JavaScript so that Node 20 can run it unbuilt. */
-// @ts-check
+/** Lists and copies folders for the CLI, the build and the tests. */
 import { readdirSync, statSync } from 'node:fs'
 import { cp } from 'node:fs/promises'
 import { basename, join } from 'node:path'
@@ -10,17 +9,15 @@ const METADATA_NAMES = ['.DS_Store', '__MACOSX', 'Thumbs.db', 'desktop.ini']
 /**
  * Whether macOS or Windows has put this into a folder. The AppleDouble file `._a.pcap` has the attributes of `a.pcap`.
  * Other hidden names are the user's: a topic, and so its folder, can begin with a dot.
- * @param {string} name @param {{ isFile(): boolean }} entry
  */
-const isMetadata = (name, entry) => METADATA_NAMES.includes(name) || (name.startsWith('._') && entry.isFile())
+const isMetadata = (name: string, entry: { isFile(): boolean }): boolean =>
+  METADATA_NAMES.includes(name) || (name.startsWith('._') && entry.isFile())
 
 /**
  * The sorted names of a folder's files and subfolders, without the system's metadata.
- * @param {string | URL} folder
- * @param {{ recursive?: boolean }} [options] `recursive` adds the paths below, with slashes on every system. It follows no link.
- * @returns {string[]}
+ * `recursive` adds the paths below, with slashes on every system. It follows no link.
  */
-export function listFolder(folder, { recursive = false } = {}) {
+export function listFolder(folder: string | URL, { recursive = false } = {}): string[] {
   const path = typeof folder === 'string' ? folder : fileURLToPath(folder)
   return readdirSync(path, { withFileTypes: true })
     .filter((entry) => !isMetadata(entry.name, entry))
@@ -31,9 +28,6 @@ export function listFolder(folder, { recursive = false } = {}) {
     .sort()
 }
 
-/**
- * Copies a file, or a folder without the system's metadata. On Windows, the synchronous form crashes Node 22 in a path that is not ASCII.
- * @param {string} from @param {string} to
- */
-export const copyTree = (from, to) =>
+/** Copies a file, or a folder without the system's metadata. */
+export const copyTree = (from: string, to: string): Promise<void> =>
   cp(from, to, { recursive: true, filter: (path) => !isMetadata(basename(path), statSync(path)) })
