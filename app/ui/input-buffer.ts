@@ -124,7 +124,10 @@ function replayNext(): void {
     isReplaying = false
     if (isWaiting()) return
     const input = queue.shift()
-    if (!input) return stopBuffering()
+    if (!input) {
+      stopBuffering()
+      return
+    }
     if (input instanceof KeyboardEvent) pressKey(input)
     // The search field can have been replaced by its combobox, which has the same id.
     else if (input instanceof Element) moveFocus(document.getElementById(input.id) ?? input)
