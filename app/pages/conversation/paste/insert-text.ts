@@ -91,12 +91,7 @@ export function keepFocusThroughSteps({ history }: Paste): () => void {
     if (!canRedo && !before.canRedo) return
     requestAnimationFrame(() => {
       const isRemoved = focused?.isConnected === false && document.activeElement === document.body
-      // Safari has `checkVisibility` only from 17.4 on.
-      const isHidden =
-        focused &&
-        'checkVisibility' in focused &&
-        focused.isConnected &&
-        !focused.checkVisibility({ visibilityProperty: true })
+      const isHidden = focused?.isConnected && !focused.checkVisibility({ visibilityProperty: true })
       if (isRemoved || isHidden) document.getElementById(PASTE_FIELD)?.focus({ preventScroll: true })
     })
   })
