@@ -12,14 +12,15 @@ concurrency:
 jobs:
   build:
     runs-on: ubuntu-latest
-    # As .ci/run expects it: root, and a Chromium among the packages of the system.
-    container: node:24-bookworm
+    # As .ci/run expects it: root, Python, and a Chromium among the packages of the system.
+    container: python:3.15-bookworm
     timeout-minutes: 180
     permissions:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/toolchains
       - run: .ci/run --all
       - id: pages
         uses: actions/configure-pages@v6

@@ -8,15 +8,16 @@ on:
 jobs:
   test:
     runs-on: ubuntu-latest
-    # As .ci/run expects it: root, and a Chromium among the packages of the system.
-    container: node:24-bookworm
+    # As .ci/run expects it: root, Python, and a Chromium among the packages of the system.
+    container: python:3.15-bookworm
     timeout-minutes: 180
     permissions:
       contents: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: ./.github/actions/toolchains
       - run: .ci/run --all
 
   release:
@@ -26,12 +27,12 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - name: Check the version, and take its notes from the changelog
         run: |
           version=$(node -p "require('./package.json').version")

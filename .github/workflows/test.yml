@@ -1,4 +1,4 @@
-# Runs `npm test` for every pull request, on each release line of Node that package.json promises, and on macOS and Windows.
+# Runs `npm test` for every pull request, on Linux, macOS and Windows.
 # `.ci/run` decides whether it may land.
 name: Test
 on: pull_request
@@ -17,28 +17,25 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest]
-        node: [20, 22, 24, 26]
-        include:
-          - { os: macos-latest, node: 24 }
-          - { os: windows-latest, node: 24 }
+        os: [ubuntu-latest, macos-latest, windows-latest]
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm test
 
   land:
     runs-on: ubuntu-latest
-    container: node:20-bookworm
+    container: python:3.15-bookworm
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: ./.github/actions/toolchains
       - run: .ci/run

@@ -3,9 +3,11 @@
 import { spawnSync } from 'node:child_process'
 import { copyFileSync, rmSync } from 'node:fs'
 import { dirname, relative } from 'node:path'
-import { DOWNLOADED_POM, javaProblem, kafkaProblem, LIBRARIES, POM } from './installed.mjs'
+import { toolchainProblem } from '../toolchains.ts'
+import { DOWNLOADED_POM, kafkaProblem, LIBRARIES, POM } from './installed.mjs'
 
-const problem = javaProblem() ?? (kafkaProblem() === undefined ? undefined : download())
+const problem =
+  toolchainProblem('JDK') ?? (kafkaProblem() === undefined ? undefined : (toolchainProblem('Maven') ?? download()))
 if (problem === undefined) console.log('Apache Kafka is in .cache/kafka/libs: `npm run kafka` starts it.')
 else console.error(problem)
 process.exitCode = problem === undefined ? 0 : 1
@@ -14,10 +16,8 @@ process.exitCode = problem === undefined ? 0 : 1
 function download() {
   console.log('Downloading Apache Kafka and what it needs (about 55 MB) into .cache/kafka/libs.')
   rmSync(LIBRARIES, { recursive: true, force: true })
-  if (runMaven('--version', 'ignore') !== 0)
-    return 'The download needs Maven, and there is no `mvn`: install it (`apt-get install maven`).'
-  const goal = `dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory=${relative(dirname(POM), LIBRARIES)}`
-  const status = runMaven(`--batch-mode --quiet -Dstyle.color=never ${goal}`, 'inherit')
+  const goal = `validate dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory=${relative(dirname(POM), LIBRARIES)}`
+  const status = runMaven(`--batch-mode --quiet -Dstyle.color=never ${goal}`)
   if (status !== 0)
     return 'Maven could not download Apache Kafka; it says why above. It needs a connection to Maven Central.'
   copyFileSync(POM, DOWNLOADED_POM)
@@ -27,8 +27,8 @@ function download() {
 /**
  * Returns the exit status. On Windows, only a shell can start Maven. It runs beside pom.xml, so that no argument has the
  * path of the checkout, which can contain spaces.
- * @param {string} args @param {'ignore' | 'inherit'} stdio
+ * @param {string} args
  */
-function runMaven(args, stdio) {
-  return spawnSync(`mvn ${args}`, { cwd: dirname(POM), shell: true, stdio }).status
+function runMaven(args) {
+  return spawnSync(`mvn ${args}`, { cwd: dirname(POM), shell: true, stdio: 'inherit' }).status
 }

@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { toolchainProblem } from '../toolchains.ts'
 
 const HERE = import.meta.dirname
 
@@ -14,28 +15,17 @@ export const LIBRARIES = join(CACHE, 'libs')
 export const POM = join(HERE, 'pom.xml')
 export const DOWNLOADED_POM = join(LIBRARIES, 'pom.xml')
 
-/**
- * An error message if no JDK can run Kafka and our programs, which are run from source. @returns {string | undefined}
- */
-export function javaProblem() {
-  const { stdout } = spawnSync('javac', ['-version'], { encoding: 'utf8' })
-  const version = /javac (\d+)/.exec(stdout ?? '')?.[1]
-  if (Number(version) >= 17) return undefined
-  const found = version === undefined ? 'none was found' : `this one is ${version}`
-  return `Kafka needs a Java development kit, 17 or newer, and ${found}: install one (\`apt-get install default-jdk-headless\`).`
-}
-
 /** An error message if Kafka cannot be started here. @returns {string | undefined} */
 export function kafkaProblem() {
   const complete = existsSync(DOWNLOADED_POM) && readFileSync(DOWNLOADED_POM, 'utf8') === readFileSync(POM, 'utf8')
-  return complete ? javaProblem() : 'Apache Kafka is not downloaded: run `npm run kafka:download`.'
+  return complete ? toolchainProblem('JDK') : 'Apache Kafka is not downloaded: run `npm run kafka:download`.'
 }
 
 /** An error message if the tests against Kafka cannot run here. @returns {string | undefined} */
 export const kafkaTestsProblem = () =>
   kafkaProblem() ??
   (spawnSync('kcat', ['-V']).error && 'The client kcat was not found: install it (`apt-get install kcat`).') ??
-  (spawnSync('go', ['version']).error && 'Go was not found: install it (`apt-get install golang-go`).')
+  toolchainProblem('Go')
 
 /** Kafka's class path, and options for programs that run only briefly. */
 export const JVM_OPTIONS = ['-cp', join(LIBRARIES, '*'), '-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1']

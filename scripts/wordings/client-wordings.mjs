@@ -5,6 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { TOOLCHAINS } from '../toolchains.ts'
 
 const HERE = import.meta.dirname
 
@@ -46,28 +47,21 @@ export const readLibrdkafkaWordings = (library = 'librdkafka.so.1') =>
 
 /** For each package that wordings.go imports, the module and its file of error codes. */
 const GO_SOURCES = {
-  sarama: { module: 'github.com/IBM/sarama@v1.62.0', file: 'errors.go' },
+  sarama: { module: 'github.com/IBM/sarama@v1.63.0', file: 'errors.go' },
   older: { module: 'github.com/Shopify/sarama@v1.30.0', file: 'errors.go' },
-  kerr: { module: 'github.com/twmb/franz-go@v1.22.4', file: 'pkg/kerr/kerr.go' },
+  kerr: { module: 'github.com/twmb/franz-go@v1.22.6', file: 'pkg/kerr/kerr.go' },
 }
 
-/**
- * Debian 12 has Go 1.19, which lacks what two helper functions call. They word no error, so they are left out.
- * @param {string} source
- */
-const forOlderGo = (source) =>
-  `${source.replaceAll(/^func .*\{\n.*errors\.(?:Join|AsType)\b[^]*?^\}/gm, '')}\nvar _ = errors.New\n`
-
-/** Compiles only the files of error codes. The whole clients need the newest Go, 20 more modules and a minute of CPU time. */
+/** Compiles only the files of error codes. The whole clients need 20 more modules and a minute of CPU time. */
 function runGoClients() {
   const folder = mkdtempSync(join(tmpdir(), 'wirescope-wordings-'))
   try {
     for (const [name, { module, file }] of Object.entries(GO_SOURCES)) {
       const { Dir } = JSON.parse(run('go', ['mod', 'download', '-json', module], folder))
       mkdirSync(join(folder, name))
-      writeFileSync(join(folder, name, 'errors.go'), forOlderGo(readFileSync(join(Dir, file), 'utf8')))
+      writeFileSync(join(folder, name, 'errors.go'), readFileSync(join(Dir, file)))
     }
-    writeFileSync(join(folder, 'go.mod'), 'module wordings\n\ngo 1.19\n')
+    writeFileSync(join(folder, 'go.mod'), `module wordings\n\ngo ${TOOLCHAINS.Go.minVersion}\n`)
     writeFileSync(join(folder, 'main.go'), readFileSync(join(HERE, 'wordings.go')))
     return readRows('go', ['run', 'main.go'], folder)
   } finally {

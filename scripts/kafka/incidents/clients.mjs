@@ -4,19 +4,22 @@
  * For librdkafka and Java's consumer, `topic` can be a list with commas.
  * It prints "ready" after its first record or assignment, and closes cleanly when its standard input ends.
  */
-import { execFileSync, spawn } from 'node:child_process'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdirSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { toolchainProblem } from '../../toolchains.ts'
 import { CACHE, JVM_OPTIONS, LIBRARIES } from '../installed.mjs'
 
 const HERE = import.meta.dirname
 const FOLDER = join(CACHE, 'incident-clients')
 const STREAMS = join(FOLDER, 'kafka-streams-4.4.0.jar')
 const PYTHON = join(FOLDER, 'python', 'bin', 'python')
+const BYTEWAX_PYTHON = join(FOLDER, 'bytewax', 'bin', 'python')
 const CLASS_PATH = [join(LIBRARIES, '*'), STREAMS, FOLDER].join(delimiter)
-const FRAMEWORKS = ['faust-streaming==0.15.3', 'faststream[kafka]==0.7.8', 'bytewax[kafka]==0.21.1']
+const CLIENTS = ['confluent-kafka==2.16.2', 'kafka-python==3.0.13']
+const FRAMEWORKS = ['faust-streaming==0.15.6', 'faststream[kafka]==0.7.9']
 const TIMEOUT_MS = 60_000
 
 const LOG = `-Dlog4j2.configurationFile=${join(HERE, '../log4j2.properties')}`
@@ -28,21 +31,31 @@ const COMMANDS = {
   'franz-go': [join(FOLDER, 'client'), 'franz-go'],
   sarama: [join(FOLDER, 'client'), 'sarama'],
   python: [PYTHON, join(HERE, 'frameworks.py')],
+  bytewax: [BYTEWAX_PYTHON, join(HERE, 'frameworks.py')],
   kafkajs: [process.execPath, join(HERE, 'client.mjs')],
 }
 
 const run = (command, ...options) => execFileSync(command, options, { cwd: HERE, stdio: 'inherit' })
 
+const pipInstall = (python, packages) => run(python, '-m', 'pip', 'install', '-q', ...packages)
+
 export function installPythonClients() {
-  mkdirSync(FOLDER, { recursive: true })
-  if (existsSync(PYTHON)) return
-  run('python3', '-m', 'venv', join(FOLDER, 'python'))
-  run(PYTHON, '-m', 'pip', 'install', '-q', 'confluent-kafka==2.16.2', 'kafka-python==3.0.13')
+  const problem = toolchainProblem('Python')
+  if (problem !== undefined) throw new Error(problem)
+  if (!existsSync(PYTHON)) run('python3', '-m', 'venv', join(FOLDER, 'python'))
+  pipInstall(PYTHON, CLIENTS)
+}
+
+/** bytewax has an environment of its own, so that no other scene needs its older Python. */
+export function installBytewax() {
+  if (!existsSync(BYTEWAX_PYTHON) && spawnSync('python3.12', ['-m', 'venv', join(FOLDER, 'bytewax')]).status !== 0)
+    throw new Error('bytewax has no build for a Python after 3.12. Put `python3.12` with its module venv on the PATH.')
+  pipInstall(BYTEWAX_PYTHON, ['bytewax[kafka]==0.21.1'])
 }
 
 export function installClients() {
   installPythonClients()
-  run(PYTHON, '-m', 'pip', 'install', '-q', ...FRAMEWORKS)
+  pipInstall(PYTHON, FRAMEWORKS)
   if (!existsSync(STREAMS))
     run(
       'mvn',

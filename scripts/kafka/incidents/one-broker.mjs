@@ -1,5 +1,6 @@
 /** Scenes that need only one broker: incidents, each with a healthy look-alike, and the workloads of frameworks. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { installBytewax } from './clients.mjs'
 import { feed } from './healthy.mjs'
 
 const partitions = (count) => Array.from({ length: count }, () => [1])
@@ -109,7 +110,10 @@ export const ON_ONE_BROKER = {
   }),
   'healthy-faust': framework('faust', 2),
   'healthy-faststream': framework('faststream', 1),
-  'healthy-bytewax': framework('bytewax', 1),
+  'healthy-bytewax': (scene) => {
+    installBytewax()
+    return framework('bytewax', 1, (start, options) => start('bytewax', 'bytewax', options).ready())(scene)
+  },
   'healthy-copier': framework('copier', 2, (start, { topic, output, group }, i) => {
     const route = `--input-topic ${topic} --input-partition 0 --output-topic ${output} --consumer-group ${group}`
     const mode = `--transactional-id copier-${i} --group-mode --use-group-metadata`

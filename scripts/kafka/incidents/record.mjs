@@ -1,6 +1,7 @@
 /**
  * `npm run kafka:incidents [NAME...]` records incidents and healthy workloads on real brokers, in codec/testdata/incidents/.
  * A name selects the recordings that begin with it. It needs Linux, Maven, Go, Python, kcat, tcpdump and the right to capture packets.
+ * `healthy-bytewax` also needs Python 3.12.
  */
 import { captureToFile } from '../capture.mjs'
 import { installClients, startClient } from './clients.mjs'
