@@ -1,4 +1,4 @@
-/** Prints the offsets that groups commit in a capture: `npx tsx examples/committed-offsets.ts capture.pcap` */
+/** Prints the offsets that groups commit in a capture: `node examples/committed-offsets.ts capture.pcap` */
 import { createReadStream } from 'node:fs'
 import { frameValue } from 'wirescope/codec'
 import { readExchanges } from 'wirescope/conversation'

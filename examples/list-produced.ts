@@ -1,5 +1,5 @@
 /**
- * A mock broker that lists the records of each Produce request, and responds: `npx tsx examples/list-produced.ts 9092`
+ * A mock broker that lists the records of each Produce request, and responds: `node examples/list-produced.ts 9092`
  * It knows no other API. broker.mjs has those that a real client needs first.
  */
 import { createServer, type Socket } from 'node:net'
