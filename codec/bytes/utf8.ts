@@ -18,6 +18,23 @@ export function utf8Encode(text: string): Uint8Array {
 
 export const utf8Decode = (bytes: Uint8Array): string => lenient.decode(bytes)
 
+/** Up to here, `String.fromCharCode` is faster than a call of TextDecoder. */
+const MAX_SHORT_TEXT = 48
+/** An array of character codes for each length. Reusing them saves half of the time. */
+const codesByLength: (number[] | undefined)[] = []
+
+/** Decodes `bytes[start, end)`, which must exist. It is fast for a short ASCII text, such as a name. */
+export function utf8At(bytes: Uint8Array, start: number, end: number): string {
+  const length = end - start
+  if (length <= MAX_SHORT_TEXT) {
+    const codes = (codesByLength[length] ??= Array.from({ length }, () => 0))
+    let bits = 0
+    for (let i = 0; i < length; i++) bits |= codes[i] = bytes[start + i]!
+    if (bits < 0x80) return String.fromCharCode(...codes)
+  }
+  return utf8Decode(bytes.subarray(start, end))
+}
+
 const singleByte = /* @__PURE__ */ new TextDecoder('latin1')
 
 /** One character for each byte, so that indexes are offsets. Only ASCII is sure to keep its codes. */

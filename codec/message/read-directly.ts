@@ -2,7 +2,9 @@
  * Reads a usual message straight to its Value, with functions that are made once for each struct, as the encoder's are.
  * It judges nothing: at anything unusual it gives up, and the decoder reads the message and names the problem.
  */
-import { utf8Decode } from '../bytes/utf8.ts'
+import { int16At, int32At } from '../bytes/numbers.ts'
+import { createPlainConstructor } from '../bytes/plain-objects.ts'
+import { utf8At } from '../bytes/utf8.ts'
 import { uuidText } from '../bytes/uuid.ts'
 import { copyDefault } from '../schema/resolve.ts'
 import type { ResolvedField, ResolvedStruct, ResolvedType, Value } from '../schema/types.ts'
@@ -10,21 +12,18 @@ import type { ResolvedField, ResolvedStruct, ResolvedType, Value } from '../sche
 type Read = (input: DirectReader) => Value
 
 const UNUSUAL = new Error('unusual')
-/** Up to here, a loop is faster than a call of TextDecoder. */
-const MAX_SHORT_TEXT = 24
 /** Four bytes of a varint. A longer one is beyond any frame, or not minimal. */
 const MAX_VARINT_BITS = 28
 
-export class DirectReader {
-  readonly view: DataView
+/** For numbers of eight bytes. Making a DataView of the input takes as long as reading five fields. */
+const EIGHT_BYTES = /* @__PURE__ */ new DataView(/* @__PURE__ */ new ArrayBuffer(8))
 
+export class DirectReader {
   /** A Buffer will do, because no value shares memory with it. */
   constructor(
     readonly bytes: Uint8Array,
     public at = 0,
-  ) {
-    this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
-  }
+  ) {}
 
   /** Undefined if it is unusual in any way. */
   read(struct: ResolvedStruct): Value | undefined {
@@ -45,7 +44,15 @@ export class DirectReader {
   /** An int16 or an int32. */
   integer(width: number): number {
     const at = this.take(width)
-    return width === 2 ? this.view.getInt16(at) : this.view.getInt32(at)
+    return width === 2 ? int16At(this.bytes, at) : int32At(this.bytes, at)
+  }
+
+  /** The next eight bytes, valid until the next call. */
+  eightBytes(): DataView {
+    const at = this.take(8)
+    EIGHT_BYTES.setInt32(0, int32At(this.bytes, at))
+    EIGHT_BYTES.setInt32(4, int32At(this.bytes, at + 4))
+    return EIGHT_BYTES
   }
 
   uvarint(): number {
@@ -66,24 +73,12 @@ export class DirectReader {
   }
 
   text(length: number): string {
-    const { bytes } = this
-    const start = this.take(length)
-    let text = ''
-    for (let at = start; length <= MAX_SHORT_TEXT && at < this.at && bytes[at]! < 0x80; at++)
-      text += String.fromCharCode(bytes[at]!)
-    return text.length === length ? text : utf8Decode(bytes.subarray(start, this.at))
+    return utf8At(this.bytes, this.take(length), this.at)
   }
 }
 
 /** V8 stores by an interned string, such as the name of a property, without looking it up first. */
 const intern = (key: string): string => Object.keys({ [key]: 0 })[0]!
-
-/** Makes plain objects. V8 learns their size for each constructor, whereas `{}` has room for four properties and then grows. */
-function createConstructor(): new () => Record<string, Value> {
-  function Struct(): void {}
-  Struct.prototype = Object.prototype
-  return Struct as unknown as new () => Record<string, Value>
-}
 
 const INTEGER_WIDTHS: Partial<Record<ResolvedType['kind'], number>> = { int16: 2, int32: 4 }
 
@@ -96,7 +91,7 @@ function structReader(struct: ResolvedStruct): Read {
   const reads = struct.fields.map(fieldReader)
   // Most fields are such integers, and a call takes longer than reading one.
   const widths = struct.fields.map(({ type }) => INTEGER_WIDTHS[type.kind] ?? 0)
-  const Struct = createConstructor()
+  const Struct = createPlainConstructor<Record<string, Value>>()
   const readTags = struct.flexible ? tagsReader(struct) : undefined
   const read: Read = (input) => {
     const values = new Struct()
@@ -126,13 +121,13 @@ function tagsReader({ tagged }: ResolvedStruct): (input: DirectReader, values: R
 
 const SCALARS: Partial<Record<ResolvedType['kind'], Read>> = {
   bool: (input) => input.bytes[input.take(1)] !== 0,
-  int8: (input) => input.view.getInt8(input.take(1)),
+  int8: (input) => (input.bytes[input.take(1)]! << 24) >> 24,
   int16: (input) => input.integer(2),
   uint16: (input) => input.integer(2) & 0xffff,
   int32: (input) => input.integer(4),
   uint32: (input) => input.integer(4) >>> 0,
-  int64: (input) => input.view.getBigInt64(input.take(8)),
-  float64: (input) => input.view.getFloat64(input.take(8)),
+  int64: (input) => input.eightBytes().getBigInt64(0),
+  float64: (input) => input.eightBytes().getFloat64(0),
   uuid: (input) => uuidText(input.bytes.subarray(input.take(16), input.at)),
 }
 
@@ -173,7 +168,7 @@ function valueReader(type: ResolvedType, field: ResolvedField, nullable: boolean
 function readInt32s(input: DirectReader, length: number): Value {
   if (length <= 0) return length < 0 ? null : []
   const numbers = new Array<number>(length)
-  for (let i = 0, at = input.take(4 * length); i < length; i++, at += 4) numbers[i] = input.view.getInt32(at)
+  for (let i = 0, at = input.take(4 * length); i < length; i++, at += 4) numbers[i] = int32At(input.bytes, at)
   return numbers
 }
 
