@@ -1,25 +1,30 @@
 /**
  * Reads the records of a record set for a program. The walker of the lists reads them without rows. It tolerates some
- * damage, so the decoder's checks decide what is corrupt, and its problem becomes the error.
+ * damage, so where it has doubts, the decoder's checks decide what is corrupt. The decoder's problem becomes the error.
  */
+import { int32At } from '../bytes/numbers.ts'
 import { plainBytes } from '../bytes/plain-bytes.ts'
+import { createPlainConstructor } from '../bytes/plain-objects.ts'
 import { adviseOnProblem, formatProblem } from '../layout/format-problem.ts'
 import { isBroken, type Problem } from '../layout/problem.ts'
 import { ROWS_AT_ONCE, Tape } from '../layout/tape.ts'
+import { BATCH_OFFSETS } from '../records/batch-header.ts'
 import { codecOf } from '../records/compression/codecs.ts'
 import { loadCodec } from '../records/decompress.ts'
 import { findCompressedRecords } from '../records/find-compressed.ts'
 import { areRecordsValid } from '../records/later-records.ts'
 import { openCompressedRecords } from '../records/open-compressed.ts'
 import { decodeRecordSet } from '../records/record-set.ts'
-import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET, type RecordHeader } from '../records/value.ts'
+import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET, NO_TIMESTAMP, type RecordHeader } from '../records/value.ts'
 import {
   type Batch,
   type BatchFault,
   hasRightChecksum,
+  inflate,
   listBatches,
   listRecords,
-  type SkipRecords,
+  RecordFields,
+  timeOf,
 } from '../records/walk-records.ts'
 import { UnreadableError } from './value-of.ts'
 
@@ -90,29 +95,58 @@ function isTruncatedBatch(bytes: Uint8Array): boolean {
 
 /** Undefined if the batch is corrupt. */
 async function readBatch(batch: Batch): Promise<KafkaRecord[] | undefined> {
-  const { bytes, magic, attributes, isControl } = batch
+  const { bytes, magic, attributes } = batch
   const codec = codecOf(attributes)
   if (codec) await loadCodec(codec)
   const isLegacyWrapper = magic < 2 && codec !== undefined
   const isIntact = isLegacyWrapper ? !(await findProblem(bytes)) : hasRightChecksum(bytes, 0, bytes.length)
   if (!isIntact) return undefined
-  const faults: BatchFault[] = []
-  const skipInvalid: SkipRecords = (content, count) => {
-    if (!areRecordsValid(new Tape(content), 0, content.length, count, false)) faults.push('corrupt')
-    return faults.length > 0
-  }
-  const listed = listRecords(batch, (fault) => faults.push(fault), undefined, skipInvalid)
+  return magic === 2 ? readRecords(batch) : readMessages(batch)
+}
+
+/** It does not use `listRecords`, whose generators and second object for each record are slow. */
+function readRecords(batch: Batch): KafkaRecord[] | undefined {
+  const count = int32At(batch.bytes, BATCH_OFFSETS.recordCount)
+  const { bytes, fault } = inflate(batch, batch.bytes.subarray(BATCH_HEADER))
+  if (fault || count < 0) return undefined
+  const time = timeOf(batch)
+  const [baseOffset, baseTimestamp] = [BigInt(batch.baseOffset), BigInt(time.baseTimestamp)]
+  const fields = new RecordFields(bytes)
   const records: KafkaRecord[] = []
-  for (const { offset, timestamp, key, value, headers } of listed)
-    records.push({
-      offset: BigInt(offset),
-      timestamp: timestamp === null ? null : BigInt(timestamp),
-      key,
-      value,
-      headers,
-      isControl,
-    })
+  for (let i = 0; i < count; i++) {
+    if (!fields.next()) return undefined
+    const timestamp = time.isAppendTime ? baseTimestamp : baseTimestamp + BigInt(fields.timestampDelta)
+    records.push(createRecord(baseOffset + BigInt(fields.offsetDelta), timestamp, fields, batch))
+  }
+  if (fields.at !== bytes.length) return undefined
+  return !fields.hasDoubts || areRecordsValid(new Tape(bytes), 0, bytes.length, count, false) ? records : undefined
+}
+
+function readMessages(batch: Batch): KafkaRecord[] | undefined {
+  const faults: BatchFault[] = []
+  const records = Array.from(
+    listRecords(batch, (fault) => faults.push(fault)),
+    (message) => createRecord(BigInt(message.offset), BigInt(message.timestamp ?? NO_TIMESTAMP), message, batch),
+  )
   return faults.length === 0 ? records : undefined
+}
+
+const EmptyRecord = /* @__PURE__ */ createPlainConstructor<KafkaRecord>()
+
+function createRecord(
+  offset: bigint,
+  timestamp: bigint,
+  { key, value, headers }: Pick<KafkaRecord, 'key' | 'value' | 'headers'>,
+  { isControl }: Batch,
+): KafkaRecord {
+  const record = new EmptyRecord()
+  record.offset = offset
+  record.timestamp = timestamp === NO_TIMESTAMP ? null : timestamp
+  record.key = key
+  record.value = value
+  record.headers = headers
+  record.isControl = isControl
+  return record
 }
 
 const isInStream = ({ code }: Problem): boolean => code.startsWith('stream-')

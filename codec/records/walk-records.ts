@@ -2,7 +2,9 @@
 import { crc32 } from '../bytes/crc32.ts'
 import { crc32c } from '../bytes/crc32c.ts'
 import { int32At, type Long, longAt } from '../bytes/numbers.ts'
-import { utf8Decode } from '../bytes/utf8.ts'
+import { createPlainConstructor } from '../bytes/plain-objects.ts'
+import { utf8At } from '../bytes/utf8.ts'
+import { unzigzag32 } from '../bytes/varint.ts'
 import { isAllMasked } from './crc-problem.ts'
 import { BATCH_OFFSETS, BatchCursor, MESSAGE_OFFSETS } from './batch-header.ts'
 import { codecOf } from './compression/codecs.ts'
@@ -40,6 +42,7 @@ export type BatchFault = 'truncated' | 'corrupt' | 'masked' | 'over-limit'
 type OnFault = (fault: BatchFault) => void
 
 const NO_HEADERS: readonly RecordHeader[] = []
+const Header = /* @__PURE__ */ createPlainConstructor<RecordHeader>()
 
 function toBatch(cursor: BatchCursor): Batch {
   const { start, size, isTruncated, magic, attributes, isControl, count } = cursor
@@ -75,10 +78,26 @@ export const hasRightChecksum = (bytes: Uint8Array, at: number, end: number): bo
 /** After a failed read, `at` is Infinity. */
 export class RecordCursor {
   at = 0
+  /** Whether it has read something that the decoder may refuse: a long varint, or a length below the smallest. */
+  hasDoubts = false
 
   constructor(readonly bytes: Uint8Array) {}
 
   varint(): number {
+    const { bytes, at } = this
+    // Up to four bytes need no floating-point arithmetic.
+    for (let i = 0, raw = 0; i < 4 && at + i < bytes.length; i++) {
+      const byte = bytes[at + i]!
+      raw |= (byte & 0x7f) << (7 * i)
+      if (byte >= 0x80) continue
+      this.at = at + i + 1
+      return unzigzag32(raw)
+    }
+    this.hasDoubts = true
+    return this.#longVarint()
+  }
+
+  #longVarint(): number {
     const { bytes } = this
     let raw = 0
     for (let weight = 1; this.at < bytes.length && weight <= 2 ** 63; weight *= 128) {
@@ -113,14 +132,61 @@ export class RecordCursor {
     this.at += length
     return this.at <= limit && (length === 0 || !test || test(this.bytes, start, this.at))
   }
+}
 
-  headers(end: number): readonly RecordHeader[] {
-    const count = this.varint()
-    if (count <= 0) return NO_HEADERS
-    const headers: RecordHeader[] = []
-    while (headers.length < count && this.at <= end) {
-      const key = this.content(this.varint())
-      headers.push({ key: key ? utf8Decode(key) : '', value: this.content(this.varint()) })
+/** Reads the uncompressed records of a batch. Its fields are those of the record that `next` read last. */
+export class RecordFields extends RecordCursor {
+  timestampDelta = 0
+  offsetDelta = 0
+  key: Uint8Array | null = null
+  value: Uint8Array | null = null
+  headers = NO_HEADERS
+  // `subarray` looks these up for each view, which takes as long as making it.
+  readonly #buffer = this.bytes.buffer
+  readonly #byteOffset = this.bytes.byteOffset
+  #end = 0
+
+  /** False if the record is malformed. */
+  next(): boolean {
+    this.#end = this.varint() + this.at
+    if (this.#end > this.bytes.length) return false
+    // The attributes of a record are unused.
+    this.at++
+    this.timestampDelta = this.varint()
+    this.offsetDelta = this.varint()
+    this.key = this.#readContent()
+    this.value = this.#readContent()
+    const count = this.#readLength(0)
+    // A header has at least two bytes.
+    if (count > (this.#end - this.at) / 2) return false
+    this.headers = count > 0 ? this.#readHeaders(count) : NO_HEADERS
+    return this.at === this.#end
+  }
+
+  #readLength(min: 0 | -1): number {
+    const length = this.varint()
+    if (length >= min) return length
+    this.hasDoubts = true
+    return min
+  }
+
+  #readContent(): Uint8Array | null {
+    const length = this.#readLength(-1)
+    if (length < 0) return null
+    const start = this.at
+    this.at += length
+    return this.at > this.#end ? null : new Uint8Array(this.#buffer, this.#byteOffset + start, length)
+  }
+
+  #readHeaders(count: number): RecordHeader[] {
+    const headers = new Array<RecordHeader>(count)
+    for (let i = 0; i < count && this.at <= this.#end; i++) {
+      const length = this.#readLength(0)
+      const start = this.at
+      this.at += length
+      const header = (headers[i] = new Header())
+      header.key = this.at > this.#end ? '' : utf8At(this.bytes, start, this.at)
+      header.value = this.#readContent()
     }
     return headers
   }
@@ -199,7 +265,7 @@ const SCRATCH_BYTES = 2 << 20
 /** A search skips most batches. With a new buffer for each, Node 24 spends a fifth of its time on garbage collection. */
 let searchScratch: Uint8Array | undefined
 
-function inflate(
+export function inflate(
   { attributes, magic }: Batch,
   bytes: Uint8Array,
   decompressors?: Decompressors,
@@ -227,6 +293,13 @@ export function* listRecords(
   if (batch.isTruncated || fault) onFault?.(batch.isTruncated ? 'truncated' : fault!)
 }
 
+/** With LogAppendTime, all records have the batch's max timestamp, and their deltas do not count. */
+export function timeOf({ bytes, attributes }: Batch): { readonly baseTimestamp: Long; readonly isAppendTime: boolean } {
+  const isAppendTime = (attributes & LOG_APPEND_TIME) !== 0
+  const baseTimestamp = longAt(bytes, isAppendTime ? BATCH_OFFSETS.maxTimestamp : BATCH_OFFSETS.baseTimestamp)
+  return { baseTimestamp, isAppendTime }
+}
+
 function* readBatch(
   batch: Batch,
   decompressors?: Decompressors,
@@ -238,23 +311,16 @@ function* readBatch(
   if (skip?.(content, count) === true) return fault
   // Records are views of these bytes, and outlast the next batch.
   const bytes = content.buffer === scratch?.buffer ? content.slice() : content
-  const isAppendTime = (batch.attributes & LOG_APPEND_TIME) !== 0
-  const baseTimestamp = longAt(batch.bytes, isAppendTime ? BATCH_OFFSETS.maxTimestamp : BATCH_OFFSETS.baseTimestamp)
-  const cursor = new RecordCursor(bytes)
+  const { baseTimestamp, isAppendTime } = timeOf(batch)
+  const fields = new RecordFields(bytes)
   for (let left = count; left > 0; left--) {
-    const end = cursor.varint() + cursor.at
-    // The attributes of a record are unused.
-    cursor.at++
-    const timestampDelta = cursor.varint()
+    if (!fields.next()) return fault ?? 'corrupt'
+    const { timestampDelta, offsetDelta, key, value, headers } = fields
     const timestamp = isAppendTime ? baseTimestamp : addToLong(baseTimestamp, timestampDelta)
-    const offset = addToLong(batch.baseOffset, cursor.varint())
-    const key = cursor.content(cursor.varint())
-    const value = cursor.content(cursor.varint())
-    const headers = cursor.headers(Math.min(end, bytes.length))
-    if (cursor.at !== end || end > bytes.length) return fault ?? 'corrupt'
+    const offset = addToLong(batch.baseOffset, offsetDelta)
     yield { offset, timestamp: timestamp === -1 ? null : timestamp, key, value, headers }
   }
-  return fault ?? (cursor.at === bytes.length ? undefined : 'corrupt')
+  return fault ?? (fields.at === bytes.length ? undefined : 'corrupt')
 }
 
 function readPlainMessage({ bytes, magic, baseOffset }: Batch): PlainRecord | undefined {
