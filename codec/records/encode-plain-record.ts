@@ -5,15 +5,15 @@ import type { RecordHeader, RecordValue } from './value.ts'
 
 const NO_HEADERS: readonly RecordHeader[] = []
 /** Up to this length a loop copies faster than `set`. */
-const MAX_LOOP_COPY_BYTES = 48
+const MAX_LOOP_COPY_BYTES = 16
 
 /** Writes the record with its length. For an unusual one it returns false and writes nothing. */
 export function writePlainRecord(writer: Writer, record: RecordValue, index: number): boolean {
   const { attributes = 0, timestampDelta = 0n, offsetDelta = index, key, value, headers = NO_HEADERS } = record
   if (typeof attributes !== 'number' || typeof timestampDelta !== 'bigint' || typeof offsetDelta !== 'number')
     return false
-  const time = Number(timestampDelta)
-  if ((time | 0) !== time || (offsetDelta | 0) !== offsetDelta || (attributes << 24) >> 24 !== attributes) return false
+  const time = toInt32(timestampDelta)
+  if (time === undefined || (offsetDelta | 0) !== offsetDelta || (attributes << 24) >> 24 !== attributes) return false
   if (!isContent(key) || !isContent(value) || !Array.isArray(headers)) return false
   const count = headers.length
   let size = 1 + varintSize(time) + varintSize(offsetDelta) + sizeOf(key) + sizeOf(value) + varintSize(count)
@@ -39,6 +39,15 @@ export function writePlainRecord(writer: Writer, record: RecordValue, index: num
   }
   writer.length = at
   return true
+}
+
+const INT64 = /* @__PURE__ */ new DataView(/* @__PURE__ */ new ArrayBuffer(8))
+
+/** Undefined if it does not fit. `Number(value)` takes several times as long. */
+function toInt32(value: bigint): number | undefined {
+  INT64.setBigInt64(0, value)
+  const low = INT64.getInt32(4)
+  return BigInt(low) === value ? low : undefined
 }
 
 const isContent = (content: unknown): content is Uint8Array | null => content === null || content instanceof Uint8Array

@@ -46,13 +46,20 @@ export function encodeLoadedBatch(batch: RecordBatch, path = 'records.batch[0]')
   return sealed(writer)
 }
 
+/** The writer of the last batch. The next one uses its memory again, because clearing new memory takes time. */
+let spareWriter: Writer | undefined
+/** Twice the default of max.request.size. */
+const MAX_SPARE_BYTES = 2 << 20
+
 /** One uncompressed batch of magic 2; throws EncodeError. */
 export function encodeBatch(batch: RecordBatch, path = 'records.batch[0]'): Uint8Array {
   const attributes = batch.attributes ?? 0
   if ((attributes & 7) !== 0) throw new EncodeError(`${path}.attributes`, 'no compression', compressionOf(attributes))
   const { records } = batch
+  const writer = spareWriter ?? new Writer()
+  spareWriter = undefined
+  writer.length = 0
   // The records are checked and written first, because the header depends on them.
-  const writer = new Writer(BATCH_HEADER + records.length * 128)
   writer.raw(new Uint8Array(BATCH_HEADER))
   // forEach would leave out missing elements.
   for (let i = 0; i < records.length; i++) {
@@ -62,6 +69,7 @@ export function encodeBatch(batch: RecordBatch, path = 'records.batch[0]'): Uint
     writeRecord(writer, record, i)
   }
   writer.patch(0, encodeHead(batch, path))
+  if (writer.length <= MAX_SPARE_BYTES) spareWriter = writer
   return sealed(writer)
 }
 
