@@ -262,7 +262,7 @@ export function everyRecord(records: Uint8Array, count: number, testPart: PartTe
 
 /** Twice the default of max.request.size. Longer content gets a buffer of its own. */
 const SCRATCH_BYTES = 2 << 20
-/** A search skips most batches. With a new buffer for each, Node 24 spends a fifth of its time on garbage collection. */
+/** A search skips most batches. With a new buffer for each, it takes a fifth longer, much of it in garbage collection. */
 let searchScratch: Uint8Array | undefined
 
 export function inflate(
