@@ -50,7 +50,7 @@ export const TASKS = {
   },
   encodeRecords: {
     what: '10,000 records to bytes',
-    minSpeedups: { kafkajs: 10 },
+    minSpeedups: { kafkajs: 10, platformatic: 1.2 },
     prepare: ({ encodeBatch, messagesOf = (/** @type {object[]} */ records) => records }) => {
       const messages = messagesOf(sampleRecords())
       return { run: () => encodeBatch(messages), digest: hashOf }
