@@ -68,7 +68,8 @@ export async function readInput(
   sources: SchemaSources = { files: [] },
 ): Promise<InputResult> {
   const textSecrets = typeof input === 'string' ? findTextSecrets(input) : []
-  const isSecretText = textSecrets.length > 0 || (typeof input === 'string' && KEY_LOG_LINE.test(input))
+  const hasKeyLog = typeof input === 'string' && KEY_LOG_LINE.test(input)
+  const isSecretText = textSecrets.length > 0 || hasKeyLog
   const unit = typeof input === 'string' ? 'characters' : 'bytes'
   step(`Reading ${formatNumber(input.length)} ${unit}`)
   const {
@@ -84,6 +85,7 @@ export async function readInput(
   const ofText = {
     explanation,
     textSecrets,
+    hasSecretBytes: hasKeyLog,
     skippedLines: skipped.length,
     strays: countStrays(source, parsed, skipped),
     lines: countLines(source, skipped, explanation?.answers),
@@ -118,6 +120,7 @@ export async function readInput(
           : [],
       ),
     hasSecrets: isSecretText || masked.length > 0,
+    hasSecretBytes: hasKeyLog || masked.some(({ isUnvetted }) => isUnvetted !== true),
     isUnvetted: !isSecretText && masked.every(({ isUnvetted }) => isUnvetted),
   }
 }

@@ -78,6 +78,8 @@ export interface InputResult {
   readonly explanation?: TextExplanation | undefined
   /** Whether there is a password, a token or a key in it. */
   readonly hasSecrets: boolean
+  /** Whether a frame has one, in any reading, or the text holds a key log. Not if only its words name one. */
+  readonly hasSecretBytes: boolean
   /** Whether all that is masked is only not known to be harmless, so that it may be stored. */
   readonly isUnvetted?: boolean
   /** The places where the words of the text show a secret. */

@@ -52,27 +52,42 @@ const WORDS = ['send %... (truncated)', 'frame: % more words']
 const ignoreStep = (): void => undefined
 
 /** Four cuts in a row end at every place of a byte in hex, and of a group in base64. */
-async function listVerdicts(frame: Buffer, form: string, surroundings: readonly string[]) {
+async function listVerdicts(
+  frame: Buffer,
+  form: string,
+  surroundings: readonly string[],
+  verdict: 'hasSecrets' | 'hasSecretBytes',
+) {
   const start = (IN_LINE[form] ?? DUMPS[form]!)(frame.subarray(0, frame.indexOf(PASSWORD) + 15))
   const verdicts: { text: string; hasSecrets: boolean }[] = []
   for (const around of surroundings)
     for (let cut = 0; cut < 4; cut++) {
       const text = around.replace('%', () => start.slice(0, start.length - cut))
-      verdicts.push({ text, hasSecrets: (await readText(text, {}, ignoreStep)).hasSecrets })
+      verdicts.push({ text, hasSecrets: (await readText(text, {}, ignoreStep))[verdict] })
     }
   return verdicts
 }
 
 describe.each(Object.keys({ ...IN_LINE, ...DUMPS }))('a truncated frame as %s', (form) => {
   it('has the secret of a login', async () => {
-    const verdicts = await listVerdicts(LOGIN, form, form in DUMPS ? LINES : [...LINES, ...WORDS])
+    const verdicts = await listVerdicts(LOGIN, form, form in DUMPS ? LINES : [...LINES, ...WORDS], 'hasSecretBytes')
     expect(verdicts.filter(({ hasSecrets }) => !hasSecrets)).toEqual([])
   })
 
   it('has none in a topic’s config', async () => {
-    const verdicts = await listVerdicts(TOPIC_CONFIG, form, ['%... (truncated)'])
+    const verdicts = await listVerdicts(TOPIC_CONFIG, form, ['%... (truncated)'], 'hasSecrets')
     expect(verdicts.filter(({ hasSecrets }) => hasSecrets)).toEqual([])
   })
+})
+
+it.each([
+  ['a password in the words', `password=${PASSWORD}\n${HELLO}`, false],
+  ['a password without any bytes', `password=${PASSWORD}`, false],
+  ['a login', hexEncode(LOGIN), true],
+  ['a cut login below a password', `password=${PASSWORD}\n${hexEncode(LOGIN).slice(0, -9)}`, true],
+  ['a key log', `CLIENT_RANDOM ${'ab'.repeat(32)} ${'cd'.repeat(48)}`, true],
+])('tells whether the secret of %s is in bytes', async (_, text, hasSecretBytes) => {
+  expect(await readText(text, {}, ignoreStep)).toMatchObject({ hasSecrets: true, hasSecretBytes })
 })
 
 it('finds a secret after a word that stops the reading', async () => {

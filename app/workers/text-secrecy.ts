@@ -29,6 +29,9 @@ function withoutIncompleteBytes(text: string): string {
 
 const isSecret = ({ hasSecrets, isUnvetted }: InputResult): boolean => hasSecrets && isUnvetted !== true
 
+const rankOf = (read: InputResult): number =>
+  Number(read.hasSecrets) + Number(isSecret(read)) + Number(read.hasSecretBytes)
+
 const toSpaces = (text: string): string => text.replace(/[^\n]/g, ' ')
 
 /** The texts before and after a problem, or the text with the quote that a cut has taken. All offsets stay. */
@@ -60,9 +63,9 @@ export async function withTextSecrecy(
   let whole = isChosen ? await detect(text) : found
   const repaired = withoutIncompleteBytes(text)
   const retry = async (other: string): Promise<InputResult | undefined> => {
-    if (other.trim() === '' || other === text || isSecret(whole)) return undefined
+    if (other.trim() === '' || other === text || whole.hasSecretBytes) return undefined
     const read = await detect(other)
-    if (isSecret(read) || (read.hasSecrets && !whole.hasSecrets)) whole = read
+    if (rankOf(read) > rankOf(whole)) whole = read
     return read
   }
   const first = (await retry(repaired)) ?? whole
@@ -75,6 +78,7 @@ export async function withTextSecrecy(
     ...(isInputProblem(parsed) && { parsed: { ...parsed, token: MASK, actual: MASK } }),
     frames: maskOtherReadings(found, whole),
     hasSecrets: true,
+    hasSecretBytes: found.hasSecretBytes || whole.hasSecretBytes,
     isUnvetted,
   }
 }

@@ -191,7 +191,7 @@ export class Paste {
     this.restore({
       status: 'read',
       isEdited,
-      found: { parsed, frames: [frame], items, refused: [], hasSecrets: false },
+      found: { parsed, frames: [frame], items, refused: [], hasSecrets: false, hasSecretBytes: false },
     })
   }
 
