@@ -24,15 +24,15 @@ import {
   findChange,
   loadExplainer,
   findProse,
-  KEY_LOG_LINE,
   loadSchemas,
   spliced,
-  describeSecrets,
-  findCompressedSecrets,
-  findTextSecrets,
-  loadCodecsIn,
-  marksFor,
-  mergeSecrets,
+  createGuard,
+  judgeReading,
+  judgeText,
+  markCompressed,
+  maskQuotation,
+  secrecyOfText,
+  type TextSecrets,
   type Range,
   SourceText,
   type FoundFrame as FrameWithRows,
@@ -52,7 +52,6 @@ import {
   type WorkerDiagnosis,
 } from './paste-types.ts'
 import { readPart } from './read-part.ts'
-import { withTextSecrecy } from './text-secrecy.ts'
 
 /** The number of matching specs that are offered. */
 const MAX_CANDIDATES = 12
@@ -61,15 +60,21 @@ const MAX_CANDIDATES = 12
 const CLIENT_SAMPLE_LENGTH = 20_000
 
 /** Reads text or binary data. `step` receives progress messages. */
-export async function readInput(
+export const readInput = async (...args: Parameters<typeof readAndJudge>): Promise<InputResult> =>
+  (await readAndJudge(...args)).result
+
+const describeSecrecy = (secrets: TextSecrets): Pick<InputResult, 'hasSecrets' | 'hasSecretBytes' | 'isUnvetted'> => ({
+  hasSecrets: secrecyOfText(secrets) !== undefined,
+  hasSecretBytes: secrets.inBytes === 'secret',
+  isUnvetted: secrecyOfText(secrets) !== 'secret',
+})
+
+async function readAndJudge(
   input: string | Uint8Array,
   form: InputForm | undefined,
   step: (message: string) => void,
   sources: SchemaSources = { files: [] },
-): Promise<InputResult> {
-  const textSecrets = typeof input === 'string' ? findTextSecrets(input) : []
-  const hasKeyLog = typeof input === 'string' && KEY_LOG_LINE.test(input)
-  const isSecretText = textSecrets.length > 0 || hasKeyLog
+): Promise<{ readonly result: InputResult; readonly secrets: TextSecrets }> {
   const unit = typeof input === 'string' ? 'characters' : 'bytes'
   step(`Reading ${formatNumber(input.length)} ${unit}`)
   const {
@@ -84,14 +89,17 @@ export async function readInput(
   const lister = new ItemLister(source, explanation?.answers)
   const ofText = {
     explanation,
-    textSecrets,
-    hasSecretBytes: hasKeyLog,
     skippedLines: skipped.length,
     strays: countStrays(source, parsed, skipped),
     lines: countLines(source, skipped, explanation?.answers),
   }
-  if (isInputProblem(parsed))
-    return { ...ofText, parsed, frames: [], items: lister.list(), refused: [], hasSecrets: isSecretText }
+  if (isInputProblem(parsed)) {
+    const secrets = judgeReading(source, parsed, [])
+    return {
+      secrets,
+      result: { ...ofText, parsed, frames: [], items: lister.list(), refused: [], ...describeSecrecy(secrets) },
+    }
+  }
   const length = parsed.chunks.reduce((sum, { bytes }) => sum + bytes.length, 0)
   step(`Finding the frames in ${formatNumber(length)} bytes`)
   const frames: FoundFrame[] = []
@@ -101,11 +109,11 @@ export async function readInput(
     frames.push({ ...asMessage(frame), ...(await markCompressed(frame)) })
     lister.add(frame, parsed)
   }
-  const masked = frames.filter(({ hasSecrets }) => hasSecrets)
+  const secrets = judgeReading(source, parsed, frames)
   const passesNames = naming.size > 0 && naming.size < frames.length
   // oxlint-disable-next-line wirescope/guarded-import -- the page runs the whole job in loadCode
   const named = passesNames ? (await import('./with-topics.ts')).withTopics(frames, naming) : frames
-  return {
+  const result: InputResult = {
     // The chunks are sent without their bytes, which the frames have.
     parsed: { ...parsed, chunks: parsed.chunks.map(({ bytes, ...chunk }) => ({ ...chunk, length: bytes.length })) },
     frames: withPrecedents(named),
@@ -119,28 +127,9 @@ export async function readInput(
           ? findDamagedLines(input, parsed).map((line) => formatDamagedLine(line, parsed.form))
           : [],
       ),
-    hasSecrets: isSecretText || masked.length > 0,
-    hasSecretBytes: hasKeyLog || masked.some(({ isUnvetted }) => isUnvetted !== true),
-    isUnvetted: !isSecretText && masked.every(({ isUnvetted }) => isUnvetted),
+    ...describeSecrecy(secrets),
   }
-}
-
-/** The page opens only small batches, and only when it shows them. */
-async function markCompressed({
-  layout,
-  printed,
-  marks = [],
-  hasSecrets,
-  isUnvetted,
-}: FrameWithRows): Promise<Partial<FoundFrame>> {
-  if (printed) return {}
-  // Without its codec, a batch is masked.
-  await loadCodecsIn(layout).catch(() => undefined)
-  // In a broken frame, a compressed stream can also lie in rows of any other kind.
-  const added = marksFor(layout, mergeSecrets(findCompressedSecrets(layout)))
-  if (added.length === 0) return {}
-  const described = describeSecrets(layout, [...marks, ...added])
-  return { ...described, isUnvetted: described.isUnvetted === true && (!hasSecrets || isUnvetted === true) }
+  return { result, secrets }
 }
 
 /** Reads a text as the user chose to, and judges it whole. */
@@ -151,9 +140,24 @@ export async function readText(
   sources?: SchemaSources,
 ): Promise<InputResult> {
   const read = (all: string): Promise<InputResult> => readInput(all, form, step, sources)
-  const found = await (part ? readPart(text, part, read) : read(text))
-  const isChosen = form !== undefined || part !== undefined
-  return withTextSecrecy(text, found, isChosen, (all) => readInput(all, undefined, () => undefined))
+  const detected = form === undefined && !part ? await readAndJudge(text, form, step, sources) : undefined
+  const found = detected?.result ?? (await (part ? readPart(text, part, read) : read(text)))
+  const whole = await judgeText(text, detected?.secrets)
+  if (whole === detected?.secrets || !secrecyOfText(whole)) return found
+  const guard = createGuard(whole)
+  const frames = [...found.frames]
+  for (const { kind, index, count, ranges } of found.items)
+    for (let i = index; kind !== 'error' && i < index + count; i++)
+      frames[i] = { ...frames[i]!, ...guard(frames[i]!, ranges) }
+  const { hasSecretBytes, isUnvetted } = describeSecrecy(whole)
+  return {
+    ...found,
+    ...(isInputProblem(found.parsed) && { parsed: maskQuotation(found.parsed) }),
+    frames,
+    hasSecrets: true,
+    hasSecretBytes: hasSecretBytes || found.hasSecretBytes,
+    isUnvetted: isUnvetted === true && found.isUnvetted === true,
+  }
 }
 
 /** A record that is shown alone must know, as its table does, that the others of its topic have a registry's prefix. */
@@ -225,10 +229,10 @@ export function namedSpec({ spec, layout: { subject } }: FrameWithRows): FrameSp
 export function diagnoseFrame(
   bytes: Uint8Array,
   spec: Partial<FrameSpec>,
-  { expectedCorrelationId, request }: DiagnosisContext = {},
+  { expectedCorrelationId, request, isMasked }: DiagnosisContext = {},
 ): WorkerDiagnosis {
   const requestLayout = request && decodeAs(request.bytes, request.spec)
-  const { layout: _, ...diagnosis } = diagnose(bytes, { ...spec, expectedCorrelationId, requestLayout })
+  const { layout: _, ...diagnosis } = diagnose(bytes, { ...spec, expectedCorrelationId, requestLayout, isMasked })
   return { ...diagnosis, finding: describeCause(diagnosis), causes: listCauses(diagnosis) }
 }
 

@@ -5,12 +5,10 @@ import {
   type FoundFrame,
   hasHeader,
   isBroken,
-  itemAt,
   judgeLayout,
   outlineFrame,
-  locateByte,
+  locateFrame,
   type ParsedInput,
-  type Range,
   ranksBelowErrors,
   type SourceText,
 } from '../../codec/index.ts'
@@ -70,20 +68,6 @@ export class ItemLister {
     if (request && checkResponse(layout, request.layout).length > 0) return RANK.brokenRule
     return outlineFrame(layout).errors.length > 0 ? RANK.errorCode : RANK.frame
   }
-}
-
-/** From its first byte to its last, or its whole record or logged message. In a long text, its whole lines. */
-function locateFrame({ chunk, start, bytes, printed }: FoundFrame, input: ParsedInput, source: SourceText): Range[] {
-  const spans = printed ? undefined : input.chunks[chunk]?.spans
-  const [first, last] = [spans?.[2 * start], spans?.[2 * (start + bytes.length) - 1]]
-  if (first !== undefined && last !== undefined && last > first) return [{ start: first, end: last }]
-  const extent = itemAt(input, chunk)?.extent
-  if (!extent) return []
-  const afterFrame = start + bytes.length
-  const hasLaterLine = !printed && afterFrame <= (input.chunks[chunk]?.lineStarts?.indexes.at(-1) ?? -1)
-  const inLastLine = hasLaterLine ? locateByte(input, chunk, afterFrame - 1) : undefined
-  const end = inLastLine === undefined ? extent.end : source.lineEnd(source.lineAt(inLastLine))
-  return [{ start: locateByte(input, chunk, start) ?? extent.start, end }]
 }
 
 /** `skipped` are the lines that gave no bytes. Those with an error message were read all the same. */

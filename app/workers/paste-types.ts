@@ -82,13 +82,13 @@ export interface InputResult {
   readonly hasSecretBytes: boolean
   /** Whether all that is masked is only not known to be harmless, so that it may be stored. */
   readonly isUnvetted?: boolean
-  /** The places where the words of the text show a secret. */
-  readonly textSecrets?: readonly Range[]
 }
 
 /** What the page knows about a frame besides its bytes. */
 export interface DiagnosisContext {
   readonly expectedCorrelationId?: number | undefined
+  /** Whether all of its bytes are masked. */
+  readonly isMasked?: boolean | undefined
   /** The request of a response. */
   readonly request?: { readonly bytes: Uint8Array; readonly spec: FrameSpec } | undefined
 }

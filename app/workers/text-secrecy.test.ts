@@ -99,5 +99,5 @@ it.each([
   ['part with the secret alone', { part: { start: 2 * LOGIN.indexOf(PASSWORD), end: 2 * LOGIN.length } }],
 ] as const)('masks all that a chosen %s gives', async (_, choice) => {
   const { hasSecrets, frames } = await readText(hexEncode(LOGIN), choice, ignoreStep)
-  expect([hasSecrets, ...frames.map(({ marks }) => marks)]).toEqual([true, [['', 'secret']]])
+  expect([hasSecrets, ...frames.map(({ marks }) => marks)]).toEqual([true, [['*', 'secret']]])
 })

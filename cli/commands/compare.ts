@@ -26,7 +26,7 @@ import { type Arguments, type Command, UsageError } from '../process/command.ts'
 import { countFrame } from '../decoding/count-frame.ts'
 import { noteCoverage } from '../input/coverage.ts'
 import { READ_HELP } from '../decoding/decode-help.ts'
-import { frameOptions, READ_OPTIONS, readFrames } from '../decoding/read-frames.ts'
+import { describeMasks, frameOptions, READ_OPTIONS, readFrames } from '../decoding/read-frames.ts'
 import { columns } from '../process/columns.ts'
 import type { Io } from '../process/io.ts'
 
@@ -93,6 +93,8 @@ async function compare(args: Arguments, io: Io): Promise<number> {
     isForPeople: format === 'text',
     showSecrets: flagOption(args, 'show-secrets'),
   })
+  const maskNote = flagOption(args, 'show-secrets') ? undefined : describeMasks([...a.layouts, ...b.layouts])
+  if (maskNote !== undefined && all.length > 0) io.note(maskNote)
   const real = all.filter((difference) => !difference.incidental)
   const differences = incidental === 'ignore' ? real : all
   const listed = incidental === 'show' ? all : real

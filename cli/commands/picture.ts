@@ -20,7 +20,7 @@ import { noteCoverage } from '../input/coverage.ts'
 import { type DiagnosedFrame, statusOf } from '../decoding/decode-frames.ts'
 import { READ_HELP } from '../decoding/decode-help.ts'
 import { formatHeading, formatProblems, isRecognised } from '../decoding/problem-lines.ts'
-import { frameOptions, READ_OPTIONS, type ReadFrames, readFrames } from '../decoding/read-frames.ts'
+import { describeMasks, frameOptions, READ_OPTIONS, type ReadFrames, readFrames } from '../decoding/read-frames.ts'
 import { columns } from '../process/columns.ts'
 import type { Io } from '../process/io.ts'
 
@@ -168,6 +168,8 @@ async function picture(args: Arguments, io: Io): Promise<number> {
     secrets: findSecrets(layout, frame.spaces),
   })
   await io.write(pictureToSvg(drawn.title === '' ? { ...drawn, title } : drawn))
+  const maskNote = showSecrets ? undefined : describeMasks(frame.spaces)
+  if (maskNote !== undefined) io.note(maskNote)
   noteCoverage(io, undefined, countFrame(frame, read.found))
   return statusOf(frame)
 }

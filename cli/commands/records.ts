@@ -27,6 +27,7 @@ import { columns } from '../process/columns.ts'
 import type { Io } from '../process/io.ts'
 import { NODE_DECOMPRESSORS } from '../process/node-engines.ts'
 import { ProgressLine } from '../process/progress.ts'
+import { SECRETS_ADVICE } from '../process/secrets-advice.ts'
 import { openSchemas, SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 
 const HELP = `Usage: wirescope records [OPTIONS] [FILE | FOLDER | -]...
@@ -44,7 +45,7 @@ ${columns([
   ...SCHEMA_HELP,
   KEYLOG_HELP,
   ...TOPIC_NAME_HELP,
-  ['--show-secrets', 'show passwords and tokens in configuration topics'],
+  ['--show-secrets', 'show passwords and tokens in configuration topics and printed records'],
 ])}
 
 ${FILTER_HELP}
@@ -120,7 +121,7 @@ async function records(args: Arguments, io: Io): Promise<number> {
   noteCoverage(io, list, notes.counts, supply.caveats)
   if (!listing.hasMatches)
     io.note(filter.terms.length > 0 ? 'No record matches the filter.' : 'There is no record to show.')
-  for (const note of listing.listNotes(supply.advice, TOPIC_NAME_ADVICE)) io.note(note)
+  for (const note of listing.listNotes(supply.advice, TOPIC_NAME_ADVICE, SECRETS_ADVICE)) io.note(note)
   return hasLostRecords || reader.hasCorruptRecords || hasUnreadableInput(list.skipped) || list.connections.length === 0
     ? EXIT.broken
     : supply.status

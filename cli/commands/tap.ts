@@ -1,5 +1,6 @@
 /** `wirescope tap`: forwards between clients and brokers, and shows every frame in the terminal and in a page. */
 import { type ConversationWriter, FactReader, loadCodecs, topicIndexOf, toRecordFrame } from '../../codec/index.ts'
+import { SECRETS_ADVICE } from '../process/secrets-advice.ts'
 import { flagOption, sizeOption, textOption } from '../process/arguments.ts'
 import { type Arguments, type Command, EXIT, UsageError } from '../process/command.ts'
 import { whileOutputIsOpen } from '../process/closed-output.ts'
@@ -146,7 +147,8 @@ async function print(buffer: FrameBuffer, writer: ConversationWriter, supply: Sc
   await printer.end()
   const { 'late-close': lateCloses = 0, 'pending-limit': expired = 0 } = buffer.list.caveats
   noteCoverage(io, undefined, writer.caveats, supply.caveats, { 'late-close': lateCloses, 'pending-limit': expired })
-  for (const note of writer.listNotes(supply.advice)) io.note(note)
+  // The conversation has said so when it masked the first record.
+  for (const note of writer.listNotes(supply.advice)) if (!note.endsWith(SECRETS_ADVICE)) io.note(note)
 }
 
 /** Writes what the tap sees into a file, until it ends. A full disk ends only the file. */

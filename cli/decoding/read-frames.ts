@@ -1,6 +1,8 @@
 /** Reads and diagnoses the frames of one input, for the commands that work on single frames. */
 import {
   decodeAs,
+  describeMaskedRecords,
+  masksRecords,
   type TextExplanation,
   type FindProgress,
   type Format,
@@ -39,6 +41,7 @@ import { createLocator } from '../input/locate-file.ts'
 import { TOPIC_NAME_OPTIONS } from '../input/topic-names.ts'
 import type { Io } from '../process/io.ts'
 import { ProgressLine } from '../process/progress.ts'
+import { SECRETS_ADVICE } from '../process/secrets-advice.ts'
 import { openSchemas, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { decodeFrames, type DiagnosedFrame } from './decode-frames.ts'
@@ -185,6 +188,10 @@ export async function readFrames(options: FrameOptions, io: Io): Promise<ReadFra
   })
   return { found, frames, progress }
 }
+
+/** The note for an output of these layouts, if it masks a record. */
+export const describeMasks = (spaces: DiagnosedFrame['spaces'], found?: FoundFrame): string | undefined =>
+  found?.printed?.record.masked || masksRecords(spaces) ? describeMaskedRecords(SECRETS_ADVICE) : undefined
 
 const lacksBytes = ({ printed }: InputChunk): boolean =>
   Object.values(printed?.record.caveats ?? {}).includes('reference')

@@ -13,6 +13,7 @@ import { type Arguments, UsageError } from '../process/command.ts'
 import { columns } from '../process/columns.ts'
 import type { Io } from '../process/io.ts'
 import { NODE_DECOMPRESSORS } from '../process/node-engines.ts'
+import { SECRETS_ADVICE } from '../process/secrets-advice.ts'
 import { SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from '../input/topic-names.ts'
@@ -87,6 +88,7 @@ export function openWriter(
     waitsForNames,
     onMatch,
     holdsLastLine: true,
+    secretsAdvice: SECRETS_ADVICE,
     decompressors: NODE_DECOMPRESSORS,
     showSecrets: flagOption(args, 'show-secrets'),
   })

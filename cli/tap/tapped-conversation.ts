@@ -2,6 +2,8 @@
 import {
   addTapEnd,
   apiName,
+  describeMaskedRecords,
+  holdsRecords,
   decodeAs,
   ExchangeChecker,
   FrameList,
@@ -13,6 +15,7 @@ import {
   specOf,
   withShortPaths,
 } from '../../codec/index.ts'
+import { SECRETS_ADVICE } from '../process/secrets-advice.ts'
 import { FrameBuffer } from './frame-buffer.ts'
 import { MalformedWarnings } from './malformed-warnings.ts'
 import type { ConnectionWatcher, TappedConnection, TapWatcher } from '../broker/connection-watcher.ts'
@@ -44,6 +47,7 @@ export class TappedConversation implements TapWatcher {
   readonly #brokenRules = new Set<string>()
   /** For each open connection, what to do when the tap ends. */
   readonly #onEnd = new Set<() => void>()
+  #hasMaskedRecords = false
   #isFull = false
   #lastSkip = -Infinity
 
@@ -136,7 +140,12 @@ export class TappedConversation implements TapWatcher {
 
   readonly #addFrame = (index: number, bytes: Uint8Array): void => {
     const { showSecrets, keep, note } = this.#options
-    this.buffer.add(showSecrets ? bytes : maskFrame(this.list, index, bytes))
+    const shown = showSecrets ? bytes : maskFrame(this.list, index, bytes)
+    this.buffer.add(shown)
+    if (shown !== bytes && !this.#hasMaskedRecords && holdsRecords(this.list, index)) {
+      this.#hasMaskedRecords = true
+      note(describeMaskedRecords(SECRETS_ADVICE))
+    }
     const warning = this.#malformed.check(index, bytes)
     if (warning !== undefined) note(warning)
     this.#checkResponse(index, bytes)

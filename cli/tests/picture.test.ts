@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { encodeFrame, encodeRecords, exampleFrame, getApi, hexEncode } from '../../codec/index.ts'
 import { runWith } from '../testing/fake-io.ts'
+import { withOwnSecrets } from '../../codec/testdata/planted-secrets.ts'
 
 const HELLO = '0000000f00120000000000010005 68656c6c6f'
 const PRODUCE = ['--api', 'Produce', '--version', '9', '--side', 'request']
@@ -141,7 +142,7 @@ describe('a picture of a compressed batch', () => {
 })
 
 it('hides a password unless it is asked for', async () => {
-  const frame = exampleFrame(getApi('SaslAuthenticate')!, 'request', 2)
+  const frame = withOwnSecrets(exampleFrame(getApi('SaslAuthenticate')!, 'request', 2))
   expect((await picture(frame)).out).toContain('** **')
   expect((await picture(frame, '--show-secrets')).out).not.toContain('**')
 })

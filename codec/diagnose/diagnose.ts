@@ -20,6 +20,7 @@ import type { Layout } from '../layout/layout.ts'
 import { worstOf } from '../layout/problem.ts'
 import { type Candidate, candidatesFor } from './recognise/candidates.ts'
 import { type Chosen, requestAt } from './possible-specs.ts'
+import { withoutQuotations } from './recognise/foreign.ts'
 import { type Diagnosis, type Explanation, type Foreign, isNested, type Remark } from './diagnosis.ts'
 import { withDoubts } from './cause/doubts.ts'
 import { maskCause, quotesSecret, withSecrets } from './cause/fix-secrets.ts'
@@ -99,15 +100,22 @@ export function diagnose(
      * @internal
      */
     readonly requestLayout?: Layout | undefined
+    /**
+     * Whether all of the bytes are masked, so that none may be quoted.
+     * @internal
+     */
+    readonly isMasked?: boolean | undefined
   } = {},
   known?: Recognised & { readonly layout: Layout; readonly reads?: number },
 ): Diagnosis {
-  const { expectedCorrelationId: expectedId, requestLayout, ...chosen } = options
+  const { expectedCorrelationId: expectedId, requestLayout, isMasked, ...chosen } = options
   const bytes = plainBytes(given)
   const meter = new Meter().part(known?.reads ?? MAX_READS_PER_FRAME)
   const found = known && sameSpec(known.spec, chosen) ? known : recogniseFirstFrame(bytes, chosen, meter)
-  const { sure, candidates, foreign } = found
-  const first = meter.count(known && sameSpec(found.spec, known.spec) ? known.layout : decodePlain(bytes, found.spec))
+  const { sure, candidates } = found
+  const foreign = found.foreign && isMasked === true ? withoutQuotations(found.foreign) : found.foreign
+  const isDecoded = known && sameSpec(found.spec, known.spec) && !known.layout.subject.readPlain
+  const first = meter.count(isDecoded ? known.layout : decodePlain(bytes, found.spec))
   const { spec, layout: plain } = skipOddSize(found.spec, first, meter)
   const probe = new Probe(bytes, spec, plain, meter)
   const hasNoFrame = foreign !== undefined || spec.format === UNRECOGNISED_FORMAT

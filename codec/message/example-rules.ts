@@ -26,6 +26,18 @@ const from = (at: RegExp, column: string, where: ExampleRow = {}): ValueRule => 
   where,
 })
 
+/** `not-a-secret`. Kafka's documentation has `alice-secret`, so real logins have that too. */
+const PASSWORD = '6e6f742d612d736563726574'
+
+/** In hex. These values are never masked. */
+export const SAMPLE_SECRETS = {
+  password: PASSWORD,
+  // SASL PLAIN: an empty authorization id, user and password, separated by zero bytes.
+  login: `00616c69636500${PASSWORD}`,
+  key: '9f2c41d87be05a6613f4c8902d7e5b1a4409e6d37c85f0b21a6894cd3e57f012',
+  salt: '6b3d9e0142f7a8c5',
+} as const
+
 /** The partitions that a message is about. Many requests go to a leader, which responds only for its own. */
 export const PARTITION_FILTERS: readonly { readonly at: RegExp; readonly where: ExampleRow }[] = [
   { at: /^(Vote|BeginQuorumEpoch|EndQuorumEpoch|DescribeQuorum|FetchSnapshot)Re/, where: { log: 'quorum' } },
@@ -74,8 +86,7 @@ export const NESTED_MESSAGES: readonly { readonly at: RegExp; readonly message: 
 
 /** Bytes fields as hexadecimal. */
 export const BYTES_RULES: readonly ValueRule[] = [
-  // SASL PLAIN: an empty authorization id, user and password, separated by zero bytes.
-  is(/SaslAuthenticateRequest\.AuthBytes:/, '00616c69636500616c6963652d736563726574'),
+  is(/SaslAuthenticateRequest\.AuthBytes:/, SAMPLE_SECRETS.login),
   // A CreateTopics v7 request for `payments` and its response without the sizes, as a broker forwards them to the controller.
   is(/\.RequestData:/, '0013000700000007000673686f702d310002097061796d656e7473000000010003010100000075300000'),
   is(
@@ -84,11 +95,8 @@ export const BYTES_RULES: readonly ValueRule[] = [
   ),
   is(/\.ClientHostAddress:/, 'c0a8000a'),
   is(/\.Metrics:/, '0a00'),
-  is(
-    /\.(Hmac|SaltedPassword|ServerKey|StoredKey):/,
-    '9f2c41d87be05a6613f4c8902d7e5b1a4409e6d37c85f0b21a6894cd3e57f012',
-  ),
-  is(/\.Salt:/, '6b3d9e0142f7a8c5'),
+  is(/\.(Hmac|SaltedPassword|ServerKey|StoredKey):/, SAMPLE_SECRETS.key),
+  is(/\.Salt:/, SAMPLE_SECRETS.salt),
   is(/\.key:/, '7a6f6e65'),
   is(/\.value:/, '65752d31'),
 ]

@@ -1,4 +1,5 @@
-/** Compresses and decompresses with any codec. The code of a codec is loaded when it is first needed. */
+/** Compresses and decompresses with any codec. On the site, the code of a codec is loaded when it is first needed. */
+import { BUILT_IN_CODECS } from './compression/built-in.ts'
 import type { Codec, StreamCodec, StreamForm } from './compression/codecs.ts'
 import { CODEC_NAMES, codecNamed } from './compression/codecs.ts'
 import type { Deviation, StreamProblemCode } from './compression/output.ts'
@@ -33,7 +34,7 @@ export interface DecompressOptions {
 /** The codecs of batches, and those of AWS Glue's values and Avro's container files. */
 export type AnyCodec = Codec | 'zlib' | 'deflate'
 
-const loaded = new Map<AnyCodec, StreamCodec>()
+const loaded = /* @__PURE__ */ new Map(/* @__PURE__ */ Object.entries(BUILT_IN_CODECS))
 
 export async function loadCodec(name: AnyCodec): Promise<StreamCodec> {
   if (loaded.has(name)) return loaded.get(name)!

@@ -6,6 +6,7 @@ import { getApi } from '../catalog/apis.ts'
 import { getMessage } from '../catalog/message-schemas.ts'
 import { encodeFrame } from '../frame/encode-frame.ts'
 import { encodeMessage } from '../message/encode.ts'
+import { SAMPLE_SECRETS } from '../message/example-rules.ts'
 import { encodeRecords } from '../records/record-set.ts'
 import type { StructValue } from '../schema/types.ts'
 
@@ -31,6 +32,14 @@ export function findLeak(output: string | Uint8Array, secret: string): string | 
       if (joined.includes(String(number))) return `the number ${number}`
   }
   return undefined
+}
+
+/** An example whose secrets are its user's own, and so masked: the last byte of each differs. */
+export function withOwnSecrets(example: Uint8Array): Uint8Array {
+  const bytes = Buffer.from(example)
+  for (const hex of Object.values(SAMPLE_SECRETS))
+    for (let at; (at = bytes.indexOf(hex, 0, 'hex')) >= 0;) bytes[at + hex.length / 2 - 1]! ^= 1
+  return new Uint8Array(bytes)
 }
 
 export interface Planted {

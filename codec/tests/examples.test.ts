@@ -15,6 +15,7 @@ import {
 } from '../index.ts'
 import { hasSecrets } from '../layout/secrets.ts'
 import { EXAMPLE_CLUSTER } from '../message/example-cluster.ts'
+import { withOwnSecrets } from '../testdata/planted-secrets.ts'
 
 const NAMES = new Map<string, string>(
   EXAMPLE_CLUSTER.topic.flatMap(({ topic, id }) => [[id, topic] as const, [topic, topic] as const]),
@@ -266,8 +267,11 @@ it('a record without a value is included on request', () => {
   expect(layout.value(layout.row(`${path}.key`))).not.toBeNull()
 })
 
-it('only examples about logins have secrets', () => {
-  const secret = examples.filter(({ request, response }) => hasSecrets(request) || hasSecrets(response))
+it('no example is masked, and only those about logins are once their secrets change', () => {
+  expect(examples.filter(({ request, response }) => hasSecrets(request) || hasSecrets(response))).toEqual([])
+  const secret = examples.filter(({ request, response }) =>
+    [request, response].some(({ subject, bytes }) => hasSecrets(subject.read(withOwnSecrets(bytes)))),
+  )
   expect(new Set(secret.map(({ name }) => name.replace(/ v\d+$/, '')))).toEqual(
     new Set([
       'SaslAuthenticate',

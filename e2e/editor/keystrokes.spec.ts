@@ -26,8 +26,16 @@ interface Case {
 
 const showSecrets = (_: Frame, page: Page): Promise<void> => page.getByRole('button', { name: 'Show secrets' }).click()
 
-const fillSasl = (label: string) => async (frame: Frame, page: Page) => {
+/** The example's own password is not masked. */
+const typePassword = (frame: Frame): Promise<void> => frame.type('body.AuthBytes.password', 'own')
+
+async function showOwnSecrets(frame: Frame, page: Page): Promise<void> {
+  await typePassword(frame)
   await showSecrets(frame, page)
+}
+
+const fillSasl = (label: string) => async (frame: Frame, page: Page) => {
+  await showOwnSecrets(frame, page)
   await frame.menu('body.AuthBytes', 'Fill with', label)
 }
 
@@ -69,8 +77,8 @@ const CASES: Readonly<Record<string, Case>> = {
   'user data': { api: ['JoinGroup', 9], path: 'body.Protocols[1].Metadata.UserData' },
   'the request in an Envelope': { api: ['Envelope', 0], path: 'body.RequestData.body.Topics[0].Name' },
   'a principal': { api: ['Envelope', 0], path: 'body.RequestPrincipal.Name' },
-  'a PLAIN user': { api: SASL, prepare: showSecrets, path: 'body.AuthBytes.authenticationId' },
-  'a PLAIN password': { api: SASL, prepare: showSecrets, path: 'body.AuthBytes.password' },
+  'a PLAIN user': { api: SASL, prepare: showOwnSecrets, path: 'body.AuthBytes.authenticationId' },
+  'a PLAIN password': { api: SASL, prepare: showOwnSecrets, path: 'body.AuthBytes.password' },
   'a SCRAM user': {
     api: SASL,
     prepare: fillSasl('SCRAM client-first'),
@@ -163,6 +171,7 @@ test('keys that follow Enter on a null, or Add batch, arrive in the new value', 
 
 test('Tab stops at a masked value, and typing replaces it', async ({ page }) => {
   const frame = await openExample(page, ...SASL)
+  await typePassword(frame)
   await frame.focus('body.AuthBytes.authenticationId')
   await frame.typeOn('body.AuthBytes.authenticationId', 'bob\ts3,cret\n')
   await expect(frame.row('body.AuthBytes.password').getByRole('textbox')).toHaveValue('')

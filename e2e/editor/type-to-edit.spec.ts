@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import { TEST_ALL } from '../../codec/testdata/runs.ts'
 import { expectValue, hex, openApi, row, valuesMenu } from '../support/editor.ts'
 import { locateByte } from '../support/grid-geometry.ts'
+import { linkedRequest } from '../support/link.ts'
 import { pressPaste } from '../support/paste.ts'
 import { test } from '../support/shared-tab.ts'
 
@@ -175,7 +176,8 @@ test('new JSON is typed over several lines, and Enter accepts other text', async
 })
 
 test('Backspace on a masked value says why it changes nothing', async ({ page }) => {
-  await openApi(page, 'SaslAuthenticate', '?values=example')
+  const login = Buffer.from('AAAAJAAkAAAAAAAHAAZjbGllbnQAAAAQAGFsaWNlAHNlY3JldDEyMw==', 'base64')
+  await openApi(page, 'SaslAuthenticate', `?v=0${linkedRequest(login)}`)
   await page.locator('.row-name').getByText('password').click()
   await page.keyboard.press('Backspace')
   await expect(page.getByText('password is masked').first()).toBeVisible()

@@ -71,6 +71,15 @@ it.each(['wirescope/codec', 'wirescope/conversation', 'wirescope/format'])(
   },
 )
 
+it('opens a compressed batch before it masks it, also when nothing has loaded a codec', () => {
+  const output = runProgram(`
+    import { decodeFrame } from 'wirescope/codec'
+    import { findSecrets } from 'wirescope/format'
+    const bytes = Buffer.from('${readFileSync('codec/testdata/secrets/gzip-partition-0.hex', 'utf8').trim()}', 'hex')
+    console.log(findSecrets(decodeFrame(bytes)).length)`)
+  expect(output).toBe('0')
+})
+
 it('bundles crc32c alone to under 3 kB', async () => {
   const entry = writeProgram("export { crc32c } from 'wirescope/codec'", 'mjs')
   const built = await build({

@@ -13,15 +13,16 @@ import {
 import type { FoundFrame } from '../../workers/paste-types.ts'
 import { FrameDocuments } from './frame-documents.ts'
 
-it('masks a compressed batch of a log segment by the topic of its folder', async () => {
+it('masks a truncated compressed batch of a log segment by the topic of its folder', async () => {
   const LZ4 = 3
-  const bytes = await encodeRecords([{ attributes: LZ4, records: [{ key: null, value: utf8Encode('hunter2') }] }])
-  const secretsOf = (topic: string) =>
+  const whole = await encodeRecords([{ attributes: LZ4, records: [{ key: null, value: utf8Encode('hunter2') }] }])
+  const secretsOf = (topic: string, bytes = whole.subarray(0, -4)) =>
     secretsIn(
       new FrameDocuments().of({ bytes, spec: { format: 'recordset', topic } } as unknown as FoundFrame).store.getState()
         .layout,
     )
-  expect(secretsOf('__cluster_metadata')).toEqual([{ start: 61, end: bytes.length }])
+  expect(secretsOf('__cluster_metadata')).toEqual([{ start: 61, end: whole.length - 4 }])
+  expect(secretsOf('__cluster_metadata', whole)).toEqual([])
   expect(secretsOf('orders')).toEqual([])
 })
 

@@ -61,7 +61,7 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
     return () => void conversation.callRecords((records) => records.watch(false)).catch(report)
   }, [conversation, isOpen])
 
-  const { count, counted, unit, status, notes } = state
+  const { count, counted, unit, status, notes, maskNote } = state
   const cells = rows.flatMap(({ key, value }) => [key, value])
   const missing = isPasted ? [] : [...new Set(cells.flatMap(({ missingId }) => missingId ?? []))]
   const isListing = status === 'listing'
@@ -113,6 +113,7 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
             {note}
           </p>
         ))}
+      {maskNote !== undefined && <p className="records-note">{maskNote}</p>}
       <RecordTable
         key={filter}
         {...props}
@@ -204,7 +205,7 @@ function ExportMenu(labels: MenuLabels) {
 
 async function saveRecords(conversation: Conversation, format: RecordFormat): Promise<void> {
   const { records, state } = conversation.store.getState()
-  const { run, first, count } = records ?? NOT_STARTED
+  const { run, first, count, maskNote } = records ?? NOT_STARTED
   const stop = new AbortController()
   const progress = showProgress('Exporting records', () => stop.abort())
   const parts: Blob[] = []
@@ -218,5 +219,7 @@ async function saveRecords(conversation: Conversation, format: RecordFormat): Pr
     progress.close()
   }
   const name = savedNameOf(state)
-  if (!stop.signal.aborted) saveBlob(new Blob(parts), `${name}-records.${format === 'text' ? 'txt' : format}`)
+  if (stop.signal.aborted) return
+  saveBlob(new Blob(parts), `${name}-records.${format === 'text' ? 'txt' : format}`)
+  if (maskNote !== undefined) warn(maskNote)
 }

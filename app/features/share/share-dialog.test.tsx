@@ -1,6 +1,9 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
+import { exampleFrame, getApi } from '../../../codec/index.ts'
+import { encodeFragment } from '../../document/link-fragment.ts'
 import { choose, renderApp, type } from '../../testing/render-app.tsx'
+import { withOwnSecrets } from '../../../codec/testdata/planted-secrets.ts'
 
 const HEX = '00000010001200000000000100066d792d617070'
 const dialog = (): HTMLElement => document.querySelector('[role=dialog]')!
@@ -26,7 +29,8 @@ test.each([
   ['AlterUserScramCredentials', 'SaltedPassword', '9f 2c 41'],
   ['SaslAuthenticate', 'AuthBytes', '00 61 6c 69 63 65'],
 ])('pictures of %s hide what is secret, and links that have it say so', async (name, field, secret) => {
-  const user = await renderApp(`api/${name}/?values=example&side=request&at=header.clientId`)
+  const request = withOwnSecrets(exampleFrame(getApi(name)!, 'request', 0))
+  const user = await renderApp(`api/${name}/?v=0&side=request&at=header.clientId#${encodeFragment({ request })}`)
   await screen.findByText('Show secrets')
   await user.click(screen.getByRole('tab', { name: 'Response' }))
   await user.click(screen.getByRole('tab', { name: 'Request' }))
@@ -37,8 +41,7 @@ test.each([
   expect(textContent).toContain('** **')
   expect(textContent).not.toContain(secret)
   await press('Link')
-  // The example is not in the link.
-  expect(dialog().textContent).not.toContain('password')
+  expect(dialog().textContent).not.toContain('hold a password or a token')
   await press('Close')
 
   await type(user, 'request', 'header.clientId', 'other')

@@ -9,6 +9,7 @@ import { ALL_OPEN } from '../../viewer/tree/expansion.ts'
 import { flattenLayout } from '../../viewer/tree/flatten.ts'
 import { diagnoseFrame } from '../../workers/engine.ts'
 import { findMeant } from './find-meant.ts'
+import { withOwnSecrets } from '../../../codec/testdata/planted-secrets.ts'
 
 const REQUEST: FrameSpec = { format: 'size+header+body', side: 'request' }
 
@@ -38,7 +39,7 @@ it('gives a surplus byte a row of its own', () => {
 })
 
 it('does not unmask what a malformed frame hides, until secrets are shown', () => {
-  const bytes = exampleFrame(getApi('SaslAuthenticate')!, 'request', 2)
+  const bytes = withOwnSecrets(exampleFrame(getApi('SaslAuthenticate')!, 'request', 2))
   bytes[3] = bytes.length
   expect(meantOf(bytes)).toBeUndefined()
   expect(meantOf(bytes, REQUEST, true)!.mistakes.map(({ path }) => path)).toEqual(['size'])

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { exampleFrame, getApi } from '../../../codec/index.ts'
 import { markSolved } from '../../features/course/progress.ts'
 import { MAX_ANSWER_LENGTH, readProgress, saveAnswer } from './progress.ts'
+import { withOwnSecrets } from '../../../codec/testdata/planted-secrets.ts'
 
 const KEY = 'wirescope.exercises'
 const NO_BYTES = new Uint8Array()
@@ -37,7 +38,7 @@ it('leaves a newer format alone', () => {
 })
 
 it('stores neither a secret nor a long answer', () => {
-  saveAnswer('repair', 'secret', exampleFrame(getApi('SaslAuthenticate')!, 'request', 2))
+  saveAnswer('repair', 'secret', withOwnSecrets(exampleFrame(getApi('SaslAuthenticate')!, 'request', 2)))
   saveAnswer('crc', '0'.repeat(MAX_ANSWER_LENGTH + 1), NO_BYTES)
   expect([readProgress('repair').text, readProgress('crc').text]).toEqual([undefined, undefined])
 })

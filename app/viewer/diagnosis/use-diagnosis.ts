@@ -1,7 +1,7 @@
 /** The worker's diagnosis of a pane's frame, with what its request adds. */
 import { useEffect, useMemo, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import { type FrameSpec, isBroken } from '../../../codec/index.ts'
+import { ALL_ROWS, type FrameSpec, isBroken } from '../../../codec/index.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import type { DiagnosisContext, WorkerDiagnosis } from '../../workers/paste-types.ts'
 import { diagnoseInWorker } from '../../workers/run-job.ts'
@@ -70,5 +70,6 @@ export function useDiagnosisContext(frame: PaneFrame, state: JudgedState | null)
     other,
     useShallow(({ bytes, spec }) => (isMalformedResponse && hasOwnRequest() ? { bytes, spec } : undefined)),
   )
-  return useMemo(() => ({ expectedCorrelationId, request }), [expectedCorrelationId, request])
+  const isMasked = useDocument(shown.document, ({ formats }) => formats.has(ALL_ROWS))
+  return useMemo(() => ({ expectedCorrelationId, request, isMasked }), [expectedCorrelationId, request, isMasked])
 }

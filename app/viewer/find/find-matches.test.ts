@@ -1,5 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { decodeFrame, exampleFrame, getApi, type Layout, type Side } from '../../../codec/index.ts'
+import {
+  decodeFrame,
+  encodeFrame,
+  utf8Encode,
+  exampleFrame,
+  getApi,
+  type Layout,
+  type Side,
+} from '../../../codec/index.ts'
 import { findMatches } from './find-matches.ts'
 
 const example = (name: string, side: Side, version: number): Layout => {
@@ -18,7 +26,8 @@ describe('a search in the bytes of a message', () => {
   })
 
   it('finds numbers also within texts and bytes, and where nothing is decoded', () => {
-    expect(matches(example('SaslAuthenticate', 'request', 2), '24940')).toEqual([
+    const body = { authBytes: utf8Encode('\0alice\0alice-secret') }
+    expect(matches(decodeFrame(encodeFrame({ side: 'request', apiKey: 36, version: 2, body })), '24940')).toEqual([
       'body.AuthBytes.authenticationId int16',
       'body.AuthBytes.password int16',
     ])

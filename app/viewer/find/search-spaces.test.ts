@@ -19,6 +19,7 @@ import { flattenLayout } from '../tree/flatten.ts'
 import { rowName } from '../tree/row-labels.ts'
 import type { FrameQuery } from './find-matches.ts'
 import { findInSpaces, openSpaces } from './search-spaces.ts'
+import { withOwnSecrets } from '../../../codec/testdata/planted-secrets.ts'
 
 async function search(wire: Layout, text: string, options: Partial<FrameQuery> = {}) {
   const spaces = await openSpaces(wire, new AbortController().signal)
@@ -85,7 +86,9 @@ it.each([
 })
 
 it('finds a secret only while it is shown', async () => {
-  const login = decodeFrame(exampleFrame(getApi('SaslAuthenticate')!, 'request', 2), { side: 'request' })
+  const login = decodeFrame(withOwnSecrets(exampleFrame(getApi('SaslAuthenticate')!, 'request', 2)), {
+    side: 'request',
+  })
   const password = login.value(login.row('body.AuthBytes.password')) as string
   for (const text of [
     password,

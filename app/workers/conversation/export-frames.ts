@@ -19,6 +19,8 @@ import { CHANGED_FILE, NOT_SAVED } from '../unreadable-file.ts'
 /** How many frames are read at once, before they are written. */
 const BATCH_SIZE = 2000
 
+const SECRETS_ADVICE = 'For the real bytes, save again with Include secrets.'
+
 /** No filter selects failed attempts to connect, but they prove an outage. So those in the time of the exchanges go with them. */
 export function selectDuring(
   list: FrameList,
@@ -50,7 +52,7 @@ export async function exportFrames(
   failures: readonly Connection[],
 ): Promise<Blob> {
   const { list } = stored
-  const writer = new ConversationWriter(list, { ...options, holdsLastLine: true })
+  const writer = new ConversationWriter(list, { ...options, holdsLastLine: true, secretsAdvice: SECRETS_ADVICE })
   // Collect the output as blobs, which the browser can move to disk.
   const parts: Blob[] = []
   const flush = (): void => void parts.push(new Blob([new Uint8Array(writer.output())]))
@@ -95,5 +97,6 @@ export async function exportFrames(
   if (options.format === 'jsonl') describeUnsavedFailures(failures).forEach((text) => options.onWarning(text))
   writer.end()
   flush()
+  for (const note of writer.listNotes()) options.onWarning(note)
   return new Blob(parts)
 }

@@ -40,6 +40,8 @@ export interface RecordsState {
   readonly progress: number
   readonly status: 'listing' | 'done' | 'cancelled'
   readonly notes: readonly string[]
+  /** Says that secrets are masked in the table and its exports. */
+  readonly maskNote?: string | undefined
 }
 
 export interface RecordCell {
@@ -239,6 +241,7 @@ export class RecordList {
         ),
         ...run.notes.format(SCHEMA_ADVICE),
       ],
+      maskNote: run.notes.masks.format(SECRETS_ADVICE)[0],
     })
   }
 
@@ -266,6 +269,9 @@ export class RecordList {
     }
   }
 }
+
+const SECRETS_ADVICE =
+  'For the real bytes, open a record and choose Show secrets, or run "wirescope records --show-secrets".'
 
 export const SCHEMA_ADVICE = 'Drop their .avsc or .proto files on the page.'
 

@@ -131,7 +131,9 @@ export class RecordRun extends StoppableRun {
     this.dropped += count
   }
 
-  #add({ batch, raw, isCounted }: ListedRecord, exchange: number, ordinal: number): void {
+  #add(record: ListedRecord, exchange: number, ordinal: number): void {
+    const { batch, raw, isCounted } = record
+    this.notes.masks.addShown(record)
     this.#exchanges.push(exchange)
     this.#ordinals.push(ordinal)
     if (!isCounted) this.#uncounted.push(this.dropped + this.count - 1)

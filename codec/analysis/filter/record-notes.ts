@@ -17,7 +17,34 @@ const nameSome = (names: readonly (string | number)[]): string =>
 export const describePartProblem = (part: RecordPart, { problem }: DecodedPart): string | undefined =>
   problem && `The ${part} ${describeProblem(problem)}.`
 
+/** Says once that an output has masked a record, or that a filter could not search one. */
+class MaskNote {
+  isShown = false
+  #isMissed = false
+
+  addShown(record: ListedRecord): void {
+    this.isShown ||= record.isMasked
+  }
+
+  /** For a record that does not match. */
+  addMissed(record: ListedRecord): void {
+    this.#isMissed ||= record.isSearchMasked
+  }
+
+  /** `advice` names the way to the real bytes. Empty if nothing was masked. */
+  format(advice: string): string[] {
+    return this.isShown || this.#isMissed ? [describeMaskedRecords(advice, this.#isMissed)] : []
+  }
+}
+
+export const describeMaskedRecords = (advice: string, isMissed = false): string =>
+  `Secrets in records are masked${isMissed ? ', so the filter could not search them' : ''}. ${advice}`
+
+/** For a program that uses the library. */
+export const SECRETS_OPTION_ADVICE = 'Set showSecrets for the real bytes.'
+
 export class RecordNotes {
+  readonly masks = new MaskNote()
   readonly missingSchemaIds = new Set<string | number>()
   /** For `measureCoverage`. */
   readonly counts: CaveatCounts = {}
@@ -36,6 +63,7 @@ export class RecordNotes {
 
   /** For a record that does not match: only a part that was searched can have hidden a match. */
   addMissed(record: ListedRecord): void {
+    this.masks.addMissed(record)
     if (record.hasDecoded('key')) this.#addPart(record, 'key', record.key)
     if (record.hasDecoded('value')) this.#addPart(record, 'value', record.value)
   }

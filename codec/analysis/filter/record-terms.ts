@@ -29,6 +29,7 @@ export function searchRecords(reader: RecordReader, frames: () => readonly Recor
     for (const record of reader.read(frames(), uncounted?.addFault, test)) {
       if (test(record)) return true
       if (decodes) uncounted?.addDecoded(record)
+      notes?.masks.addMissed(record)
     }
     uncounted = undefined
     return false
@@ -118,13 +119,15 @@ function partContains(part: RecordPart, text: string): RecordTest {
 function hasHeader(text: string): RecordTest {
   const hasText = createByteSearch(utf8Encode(text))
   const [, name, part = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? []
-  return ({ raw }) =>
-    raw.headers.some(
-      ({ key, value }) =>
-        key.includes(text) ||
-        (value !== null && hasText(value)) ||
-        (key === name && (decodeHeaderValue(value, key)?.text ?? 'null').includes(part)),
-    )
+  return (record) =>
+    record
+      .searchHeaders()
+      .some(
+        ({ key, value }) =>
+          key.includes(text) ||
+          (value !== null && hasText(value)) ||
+          (key === name && (decodeHeaderValue(value, key)?.text ?? 'null').includes(part)),
+      )
 }
 
 /** In the key, the value or a header. */

@@ -3,7 +3,7 @@ import { hexEncode } from '../../bytes/hex.ts'
 import { uint16At, type Long } from '../../bytes/numbers.ts'
 import { skipPrintableAscii } from '../../bytes/search-bytes.ts'
 import { valueOf } from '../../frame/value-of.ts'
-import type { PrintedRecord } from '../../input/model/printed-record.ts'
+import { isMaskedWhole, type PrintedRecord } from '../../input/model/printed-record.ts'
 import { opened } from '../../frame/nested-formats.ts'
 import { isBroken } from '../../layout/problem.ts'
 import { findSecrets, MASK, maskBytes } from '../../layout/secrets.ts'
@@ -11,7 +11,7 @@ import { toKafkaJson } from '../../message/kafka-json.ts'
 import type { RecordFormats } from '../../nested/field-formats.ts'
 import { decodeNested } from '../../nested/decode-nested.ts'
 import type { NestedFormat } from '../../nested/nested-format.ts'
-import { findRecordSecrets, isSecretValue, startsLikeConnectKey } from '../../nested/secrets/secret-records.ts'
+import { findRecordSecrets, startsLikeConnectKey } from '../../nested/secrets/secret-records.ts'
 import { METADATA_RECORD } from '../../nested/catalog-formats.ts'
 import { everyRecord, type PlainRecord } from '../../records/walk-records.ts'
 import { detectHeader, mayBeSchemaHeader } from '../../nested/registry/framing.ts'
@@ -44,7 +44,8 @@ export interface BatchContext {
   readonly outcome: 'rejected' | 'unknown' | undefined
   /** The formats of key and value, for control records and Kafka's internal topics. */
   readonly formats: RecordFormats | undefined
-  readonly isSecretTopic: boolean
+  /** @internal */
+  readonly isMetadataLog: boolean
   readonly showSecrets: boolean
   readonly schemas: Schemas
   /** The parts that have a schema id in this batch, or in an earlier one of the topic. */
@@ -76,8 +77,8 @@ function isSingleLine(bytes: Uint8Array, start = 0, end = bytes.length): boolean
 }
 
 /** Whether nothing gives the text in this batch a schema or a mask, unless a record itself does. */
-export const isPlainBatch = ({ schemas, formats, framedParts, isSecretTopic }: BatchContext): boolean =>
-  !formats && !isSecretTopic && schemas.all.length === 0 && framedParts.size === 0
+export const isPlainBatch = ({ schemas, formats, framedParts, isMetadataLog }: BatchContext): boolean =>
+  !formats && !isMetadataLog && schemas.all.length === 0 && framedParts.size === 0
 
 const isLiteralPart = (bytes: Uint8Array, start: number, end: number): boolean =>
   isSingleLine(bytes, start, end) && !startsLikeConnectKey(bytes, start)
@@ -90,10 +91,13 @@ export const areAllLiteral = (records: Uint8Array, count: number): boolean =>
   everyRecord(records, count, isLiteralPart, isPlainHeaderKey)
 
 export class ListedRecord {
+  /** @internal For a printed record: the parts of `raw` that have asterisks for secrets. */
+  maskedParts: Readonly<Record<RecordPart | 'headers', boolean>> | undefined
   #isKeyLiteral: boolean | undefined
   #isValueLiteral: boolean | undefined
   #key: DecodedPart | null | undefined
   #value: DecodedPart | null | undefined
+  #areHeadersSearched = false
 
   constructor(
     readonly batch: BatchContext,
@@ -109,7 +113,7 @@ export class ListedRecord {
   get isPlain(): boolean {
     const { headers } = this.raw
     if (this.isUnknown('key') || this.isUnknown('value')) return false
-    if (!isPlainBatch(this.batch) || this.#hasSecrets()) return false
+    if (!isPlainBatch(this.batch) || this.maskedParts || this.#hasSecrets()) return false
     return !detectHeader(headers, 'key') && !detectHeader(headers, 'value')
   }
 
@@ -119,6 +123,25 @@ export class ListedRecord {
     return part === 'key'
       ? (this.#isKeyLiteral ??= this.isPlain && (!key || isSingleLine(key)))
       : (this.#isValueLiteral ??= this.isPlain && (!value || isSingleLine(value)))
+  }
+
+  /** @internal Whether it is shown with a secret masked. */
+  get isMasked(): boolean {
+    if (this.maskedParts) return true
+    const { showSecrets, isMetadataLog } = this.batch
+    return !showSecrets && (isMetadataLog ? this.value?.hasSecrets === true : this.#hasSecrets())
+  }
+
+  /** @internal Whether a part that was searched so far has a secret masked. */
+  get isSearchMasked(): boolean {
+    const inHeaders = this.#areHeadersSearched && this.maskedParts?.headers === true
+    return inHeaders || this.#key?.hasSecrets === true || this.#value?.hasSecrets === true
+  }
+
+  /** @internal The headers, for a filter. */
+  searchHeaders(): PlainRecord['headers'] {
+    this.#areHeadersSearched = true
+    return this.raw.headers
   }
 
   /** Control records and those of a truncated batch are listed, but are in no count. */
@@ -146,16 +169,22 @@ export class ListedRecord {
   get key(): DecodedPart | null {
     if (this.isUnknown('key')) return UNKNOWN
     const { key } = this.raw
-    return (this.#key ??= key && (this.#decodeOwn(key, this.batch.formats?.key) ?? this.#resolve(key, 'key')))
+    return (this.#key ??=
+      key && this.#noteMask('key', this.#decodeOwn(key, this.batch.formats?.key) ?? this.#resolve(key, 'key')))
   }
 
   get value(): DecodedPart | null {
     if (this.isUnknown('value')) return UNKNOWN
-    return (this.#value ??= this.raw.value && this.#decodeValue(this.raw.value))
+    return (this.#value ??= this.raw.value && this.#noteMask('value', this.#decodeValue(this.raw.value)))
+  }
+
+  #noteMask(part: RecordPart, decoded: DecodedPart): DecodedPart {
+    if (this.maskedParts?.[part] !== true) return decoded
+    return isMaskedWhole(this.raw[part]!) ? MASKED : { ...decoded, hasSecrets: true }
   }
 
   #decodeValue(bytes: Uint8Array): DecodedPart {
-    const { formats, isControl, topic, isSecretTopic, showSecrets } = this.batch
+    const { formats, isControl, topic, isMetadataLog, showSecrets } = this.batch
     const { key } = this.raw
     // A segment of the metadata log can be given without the folder that names its topic.
     const mayBeMetadata = topic === null && !key && bytes[0] === 1
@@ -167,16 +196,16 @@ export class ListedRecord {
     const own = this.#decodeOwn(bytes, format)
     if (own) return own
     const value = this.#resolve(bytes, 'value')
-    // In such a topic, a record of an unknown type can have any secret.
-    const isUnread = isSecretTopic && value.format === 'bytes'
+    // There, a record of an unknown type can have any secret.
+    const isUnread = isMetadataLog && value.format === 'bytes'
     return !showSecrets && (isUnread || this.#hasSecrets()) ? MASKED : value
   }
 
   #hasSecrets(): boolean {
     const { key, value } = this.raw
-    if (!value) return false
-    if (this.isUnknown('key') && isSecretValue(value)) return true
-    const { isSecretTopic: inSecretTopic, hasWrongCrc } = this.batch
+    const { isMetadataLog: inSecretTopic, hasWrongCrc, caveats } = this.batch
+    // A printed record was judged when it was read.
+    if (!value || caveats) return false
     return findRecordSecrets(key, value, { inSecretTopic, isDamaged: () => hasWrongCrc }).length > 0
   }
 

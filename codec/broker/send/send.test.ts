@@ -13,6 +13,7 @@ import {
 import { findConsequence } from './consequences.ts'
 import { findMisrouting } from './misrouting.ts'
 import { decodeRequest, findRejection, findSendRefusal, READ_ONLY_APIS } from './policy.ts'
+import { withOwnSecrets } from '../../testdata/planted-secrets.ts'
 
 const frame = (api: string, version: number, body: StructValue = {}, side: Side = 'request') =>
   encodeFrame({ side, apiKey: getApi(api)!.apiKey, version, body })
@@ -77,7 +78,7 @@ describe('read-only mode', () => {
 it.each(['SaslAuthenticate', 'AlterUserScramCredentials', 'RenewDelegationToken'])(
   'refuses a masked %s, also a broken one',
   (name) => {
-    const bytes = exampleFrame(getApi(name)!, 'request', 0)
+    const bytes = withOwnSecrets(exampleFrame(getApi(name)!, 'request', 0))
     const masked = maskSecrets(decodeRequest(bytes))
     expect(findSendRefusal(bytes, true)).toBeUndefined()
     for (const variant of [masked, masked.subarray(4), masked.subarray(0, -1)])

@@ -25,12 +25,14 @@ import { textInBytes } from '../../input/file/text-in-bytes.ts'
 import { withMarks } from '../../frame/choose-format.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import { bareSpec, type FrameSpec, UNRECOGNISED_FORMAT } from '../../frame/frame-spec.ts'
-import { KnownSecrets } from '../../nested/secrets/echoed-secrets.ts'
+import { isProven } from '../../input/proof/proof.ts'
+import { ALL_ROWS, findNamedSecrets, KnownSecrets } from '../../nested/secrets/echoed-secrets.ts'
+import { findPrintedMetadataSecrets } from '../../nested/secrets/value-secrets.ts'
 import { isJsonDocument } from '../../nested/values/json.ts'
 import { LOGGED_PROBLEM } from '../../input/prose/no-bytes.ts'
 import { findKafkaJsonFits } from '../../nested/values/detect-kafka-json.ts'
 import type { FindOptions, FoundFrame, FoundInput, StopSignal } from './found-frame.ts'
-import { contextOf, describeSecrets, inspectNested, RequestsOfOtherForms } from './frame-context.ts'
+import { contextOf, inspectNested, plainLayouts, RequestsOfOtherForms } from './frame-context.ts'
 import { preferJoinedFields } from './joined-fields.ts'
 import { LoggedFrames } from './logged-frames.ts'
 import { literalAsValue, withoutRecordsLength, withRecordsLength, withReplacements } from './unframed.ts'
@@ -175,20 +177,25 @@ function mayBePrintedValue({ connection, direction, isGuess, holes }: InputChunk
 
 /** What is wrong with a found frame. `chosen` has priority over how it was recognised. A known layout is not decoded again. */
 export function diagnoseFound(frame: FoundFrame, chosen: Parameters<typeof diagnose>[1] = {}): Diagnosis {
-  if (frame.foreign) return diagnose(frame.bytes, chosen)
+  const isMasked = frame.marks?.some(([path]) => path === ALL_ROWS)
+  if (frame.foreign) return withMarksOf(frame, diagnose(frame.bytes, { ...chosen, isMasked }))
   // A request names its own API and version; if the caller chose others, the diagnosis says so.
   const found = diagnose(
     frame.bytes,
     frame.printed?.part === 'key'
       ? frame.spec
       : { ...frame.spec, ...chosen, expectedCorrelationId: frame.expectedCorrelationId },
-    frame,
+    { ...frame, layout: plainLayouts.get(frame.layout) ?? frame.layout },
   )
-  const diagnosis = frame.marks ? { ...found, layout: withMarks(found.layout, frame.marks) } : found
+  const diagnosis = withMarksOf(frame, found)
   if (!frame.spec.holes) return diagnosis
   // Bytes that are missing in the text are no mistake in the frame.
   const { rootCause: _, consequences: __, ...rest } = diagnosis
   return { ...rest, explanations: [] }
+}
+
+function withMarksOf({ marks }: FoundFrame, diagnosis: Diagnosis): Diagnosis {
+  return marks ? { ...diagnosis, layout: withMarks(diagnosis.layout, marks) } : diagnosis
 }
 
 async function* noFrames(): AsyncGenerator<never> {}
@@ -222,16 +229,23 @@ export function recogniseText(
   const { text } = source
   const bytes = (): Uint8Array => encoded ?? utf8Encode(text)
   // Its arrays of numbers and its base64 are fields, not the bytes of a frame.
-  if (form === 'binary' || (form === undefined && findKafkaJsonFits(text).length > 0)) return asBinaryInput(bytes())
-  if (form !== undefined) return parseSource(source, form)
+  if (form === undefined && findKafkaJsonFits(text).length > 0) return asJsonInput(bytes())
+  if (form !== undefined) return form === 'binary' ? asBinaryInput(bytes()) : parseSource(source, form)
   const found = preferJoinedFields(text, parseSource(source), source.tracksSpans)
+  if (HTTP_REQUEST.test(text) && !hasProvenBytes(found)) return asBinaryInput(bytes())
   if (!isInputProblem(found) || found.problem !== 'no-bytes') return found
   // The response of a web server is text without a dump, but it can still be recognised.
   const foreign = foreignProtocol(bytes())
-  return (foreign && foreign.protocol !== 'text') || (isJsonValue(text) && !isErrorInJsonLog(text, found))
-    ? asBinaryInput(bytes())
-    : found
+  if (foreign && foreign.protocol !== 'text') return asBinaryInput(bytes())
+  return isJsonValue(text) && !isErrorInJsonLog(text, found) ? asJsonInput(bytes()) : found
 }
+
+/** Its tokens and cookies look like hex or base64. */
+const HTTP_REQUEST = /^[A-Z]{3,20} [^ \n]{1,8192} HTTP\/\d/
+
+const hasProvenBytes = (found: ParsedInput | InputProblem): boolean =>
+  !isInputProblem(found) &&
+  (found.documents !== undefined || found.chunks.some((chunk) => !isPlain(chunk) || isProven(chunk.bytes)))
 
 const MAX_JSON_VALUE_LENGTH = 8 << 20
 
@@ -250,6 +264,12 @@ const asBinaryInput = (bytes: Uint8Array): ParsedInput => ({
   skipped: [],
   alternatives: [],
 })
+
+/** It is as legible as a printed record, and so it is masked like one. */
+function asJsonInput(bytes: Uint8Array): ParsedInput {
+  const hasSecret = findPrintedMetadataSecrets(bytes).length > 0 || findNamedSecrets(bytes).length > 0
+  return { ...asBinaryInput(bytes), ...(hasSecret && { chunks: [{ bytes, holes: [], hasSecret }] }) }
+}
 
 /** Protocols that are not text; their bytes are shown as Kafka would read them. */
 const BINARY_PROTOCOLS: readonly Foreign['protocol'][] = ['tls', 'proxy', 'postgres', 'amqp', 'http2']
@@ -272,6 +292,8 @@ function frameOf(
     ...(isText ? { format: 'reading:text' as const } : lacksSize && { lacksSize }),
   }
   const layout = known ?? decodePlain(bytes, spec)
+  // A frame masks its own secrets.
+  const isSecretValue = input.hasSecret === true && spec.format.startsWith('reading:')
   return {
     bytes,
     start,
@@ -279,10 +301,7 @@ function frameOf(
     spec,
     sure,
     candidates,
-    layout,
-    ...inspectNested(layout, secrets, input.connection),
-    // A frame masks its own secrets.
-    ...(input.hasSecret && spec.format.startsWith('reading:') && describeSecrets(layout, [[ROOT_PATH, 'secret']])),
+    ...inspectNested(layout, secrets, input.connection, isSecretValue ? [[ROOT_PATH, 'secret']] : []),
     ...(foreign && { worst: 'error' as const }),
     holes: holes.filter(({ at }) => at >= start && at <= end).map(({ at }) => at - start),
     leftOut: [],

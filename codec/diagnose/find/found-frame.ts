@@ -73,7 +73,7 @@ export interface FoundFrame extends InputContext {
    * Whether all that is masked is only not known to be harmless.
    * @internal
    */
-  readonly isUnvetted?: boolean
+  readonly isUnvetted?: boolean | undefined
   /**
    * The rows that other frames or the text show to be secret. The empty path is a value whose text shows a secret.
    * @internal
@@ -89,7 +89,7 @@ export interface FoundFrame extends InputContext {
   readonly leftOut: readonly string[]
   /** How many times it may be decoded to explain a mistake. This bounds the total time for a long input. */
   readonly reads?: number
-  /** The rows over `bytes` by `spec`, without nested formats. */
+  /** The rows over `bytes` by `spec`, with nested formats opened and secrets marked. */
   readonly layout: Layout
 }
 

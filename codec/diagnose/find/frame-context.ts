@@ -1,4 +1,5 @@
 /** What a found frame gets from the text around it and from earlier frames, whatever its form. */
+import { withMarks } from '../../frame/choose-format.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { opened } from '../../frame/nested-formats.ts'
 import type { InputContext, InputForm } from '../../input/model/parsed-input.ts'
@@ -21,16 +22,22 @@ export const contextOf = (
   ...(unseen !== undefined && isLast && { unseen }),
 })
 
-/** Finds the problems and secrets that show only in nested formats, or by comparison with earlier frames. */
+/** The decoder's own layouts, by those of the found frames. A diagnosis starts from them. */
+export const plainLayouts = /* @__PURE__ */ new WeakMap<Layout, Layout>()
+
+/** Finds the problems and secrets that show only in nested formats, or by comparison with earlier frames. `ofText` are the marks that its text gives. */
 export function inspectNested(
   plain: Layout,
   known: KnownSecrets,
   connection: InputContext['connection'],
-): Pick<FoundFrame, 'worst'> & FoundSecrets {
-  const layout = opened(plain)
-  const marks = known.findEchoes(layout, connection?.id).map(toMark)
-  known.learn(layout, connection?.id)
-  return { worst: worstOf(layout.problems), ...describeSecrets(layout, marks) }
+  ofText: readonly SecretMark[] = [],
+): Pick<FoundFrame, 'worst' | 'layout'> & FoundSecrets {
+  const whole = opened(plain)
+  const marks = [...known.findEchoes(whole, connection?.id).map(toMark), ...ofText]
+  known.learn(whole, connection?.id)
+  const layout = withMarks(whole, marks)
+  plainLayouts.set(layout, plain)
+  return { layout, worst: worstOf(whole.problems), ...describeSecrets(whole, marks) }
 }
 
 type FoundSecrets = Pick<FoundFrame, 'hasSecrets' | 'isUnvetted' | 'marks'>

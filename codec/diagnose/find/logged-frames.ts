@@ -103,7 +103,6 @@ export class LoggedFrames {
         chunk: entry,
         spec,
         correlationId,
-        layout,
         holes: holes.map(({ at }) => at),
         ...(frame.size !== undefined && { incomplete: { size: frame.size, holes } }),
         ...(direction !== undefined && { direction }),

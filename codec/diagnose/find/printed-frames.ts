@@ -35,10 +35,9 @@ export function toPrintedFrame({ bytes, printed }: InputChunk, chunk: number, st
   const own = specOfPrinted(printed!)
   const spec = stated && printed!.part === 'value' ? { ...own, ...stated } : own
   const { masked } = printed!.record
+  const marks = masked && listSecretMarks(printed)
   let layout: Layout | undefined
-  let whole: Layout | undefined
-  const decode = (): Layout => (layout ??= decodePlain(bytes, spec))
-  const open = (): Layout => (whole ??= opened(decode()))
+  const open = (): Layout => (layout ??= opened(decodePlain(bytes, spec), marks && new Map(marks)))
   return {
     bytes,
     start: 0,
@@ -49,9 +48,9 @@ export function toPrintedFrame({ bytes, printed }: InputChunk, chunk: number, st
     candidates: [],
     holes: [],
     leftOut: [],
-    ...(masked && { marks: listSecretMarks(printed) }),
+    ...(masked && { marks, isUnvetted: masked.secrecy === 'unvetted' }),
     get layout() {
-      return decode()
+      return open()
     },
     get worst() {
       return worstOf(open().problems)

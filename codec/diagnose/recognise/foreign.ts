@@ -2,6 +2,7 @@
 import { RECORD_TYPE_NAMES } from '../../net/tls/record-splitter.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import { MASK } from '../../layout/secrets.ts'
+import { findHttpSecrets } from '../../nested/secrets/http-secrets.ts'
 import { findTextSecrets } from '../../nested/secrets/text-secrets.ts'
 import type { ExplanationDetails, Foreign, ForeignProtocol } from '../diagnosis.ts'
 
@@ -53,7 +54,9 @@ const PROXY_V2_SIGNATURE = '0d0a0d0a000d0a515549540a'
 function detectByPrefix(bytes: Uint8Array, text: string): DetectedProtocol | undefined {
   if (hexEncode(bytes.subarray(0, 12)) === PROXY_V2_SIGNATURE || text.startsWith('PROXY '))
     return { protocol: 'proxy', facts: {} }
-  const secret = Math.min(...findTextSecrets(text).map(({ start }) => start))
+  const secret = Math.min(
+    ...[...findTextSecrets(text), ...findHttpSecrets(bytes).slice(0, 1)].map(({ start }) => start),
+  )
   const line = (secret < text.length ? text.slice(0, secret) + MASK : text).split(/\r?\n/, 1)[0] ?? ''
   if (METHODS.some((method) => text.startsWith(method))) return { protocol: 'http-request', facts: { line } }
   if (text.startsWith('HTTP/') || text === 'HTTP') return { protocol: 'http-response', facts: { line } }
@@ -107,3 +110,8 @@ function leadingText(bytes: Uint8Array): string {
 /** The text with its line breaks written as CR and LF. */
 const spelled = (text: string): string =>
   text.replaceAll('\r', ' CR ').replaceAll('\n', ' LF ').replace(/ {2}/g, ' ').trimStart()
+
+/** For bytes that are masked whole. Their size would spell the first four. */
+export function withoutQuotations({ protocol, facts: { size: _, hex: __, spells: ___, ...facts } }: Foreign): Foreign {
+  return { protocol, facts: 'line' in facts ? { ...facts, line: MASK } : facts }
+}

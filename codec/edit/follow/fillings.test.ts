@@ -162,7 +162,7 @@ describe('while a value is typed', () => {
 
   it('a field keeps its row even if the message is no longer recognised', async () => {
     const path = `${AUTH}.authenticationId`
-    const start = example('SaslAuthenticate', 2)
+    const start = await set(example('SaslAuthenticate', 2), `${AUTH}.password`, 'alice-secret')
     const text = `carol\u0002${'x'.repeat(130)}`
     expect((await set(start, path, text)).row(path)).toBe(-1)
     for await (const held of type(start, path, text))

@@ -179,11 +179,18 @@ export class Skips {
   list(): InputSkip[] {
     return this.#ranges
       .sort((a, b) => a.start - b.start)
-      .map(({ start, end, why }) => {
+      .map(({ start: from, end, why }) => {
+        const start = startOfWords(this.#source.text, from, end)
         const text = this.#source.text.slice(start, Math.min(end, start + MAX_SKIP_TEXT_LENGTH))
         return { start, end, ...this.#source.positionOf(start), text, why }
       })
   }
+}
+
+/** A skipped part begins at its first character, and not at the line break before it. */
+function startOfWords(text: string, start: number, end: number): number {
+  const first = skipSpace(text, start, end)
+  return first < end ? first : start
 }
 
 /** A problem at a token of the text. */

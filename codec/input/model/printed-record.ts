@@ -1,5 +1,6 @@
 /** What a tool's output says about a record. */
-import type { SecretMark } from '../../nested/secrets/echoed-secrets.ts'
+import { ASTERISK, type Secrecy } from '../../layout/secrets.ts'
+import { ALL_ROWS, type SecretMark } from '../../nested/secrets/echoed-secrets.ts'
 import type { RecordHeader } from '../../records/value.ts'
 
 /**
@@ -43,10 +44,10 @@ export interface PrintedRecord {
    */
   readonly error?: string
   /**
-   * Its parts with asterisks, if its text shows a secret. A part without one is the record's own object.
+   * Its parts with asterisks, if it has a secret. A part without one is the record's own object.
    * @internal
    */
-  readonly masked?: Pick<PrintedRecord, 'key' | 'value' | 'headers'>
+  readonly masked?: Pick<PrintedRecord, 'key' | 'value' | 'headers'> & { readonly secrecy: Secrecy }
 }
 
 /** The key or the value of a printed record. A key that is plain text appears only in its record. */
@@ -64,10 +65,13 @@ export interface PrintedPart {
 export const asShown = (record: PrintedRecord, showSecrets = false): PrintedRecord =>
   showSecrets || !record.masked ? record : { ...record, ...record.masked }
 
-/** The root, if this key or value has a secret. */
+export const isMaskedWhole = (masked: Uint8Array): boolean => masked.every((byte) => byte === ASTERISK)
+
+/** One, if this key or value has a secret. */
 export function listSecretMarks(printed: PrintedPart | undefined): SecretMark[] {
   const masked = printed?.record.masked
-  return masked && masked[printed.part] !== printed.record[printed.part] ? [[ROOT_PATH, 'secret']] : []
+  if (!masked || masked[printed.part] === printed.record[printed.part]) return []
+  return [[isMaskedWhole(masked[printed.part]!) ? ALL_ROWS : ROOT_PATH, masked.secrecy]]
 }
 
 export const ROOT_PATH = ''

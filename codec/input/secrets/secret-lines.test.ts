@@ -34,3 +34,12 @@ it('does not quote a line prefix with a secret', () => {
   const input = parseInput(`level=debug password=Word77 msg="sent ${FRAME}"`) as ParsedInput
   expect(describeReading(input)).toEqual(['Line prefixes were removed.'])
 })
+
+it.each([
+  ['a truncated request', 'INFO routing.key=eu %', '0000001b000e0003000000010001630001670000000100016dffff'],
+  ['a truncated response', 'INFO routing.key=eu payload=%', '0000002000000007000000000000000100016d'],
+  ['a request with a wrong size', '{"msg":"password=Word77","frame":"%"}', '0000001f0012000000000002000568656c6c6f'],
+])('keeps %s on the line of a secret', (_, line, frame) => {
+  const { chunks } = parseInput(line.replace('%', frame)) as ParsedInput
+  expect(chunks.map(({ bytes }) => hexEncode(bytes))).toEqual([frame])
+})

@@ -1,11 +1,12 @@
 /** Keeps the secrets of a text out of its bytes, and out of what is quoted from it. */
 import type { Range } from '../../bytes/range.ts'
-import { MASK } from '../../layout/secrets.ts'
+import { MASK, mergeSecrets } from '../../layout/secrets.ts'
 import { findTextSecrets } from '../../nested/secrets/text-secrets.ts'
 import { byStart, extentOf, subtract } from '../model/claims.ts'
 import { DUMP_FORMS } from '../dumps/hex-dump.ts'
-import type { InputForm, InputProblem, ParsedInput } from '../model/parsed-input.ts'
-import { isProven } from '../proof/proof.ts'
+import type { InputChunk, InputForm, InputProblem, ParsedInput } from '../model/parsed-input.ts'
+import { isLabelledAsBytes } from '../proof/not-bytes.ts'
+import { isProven, PROOF, proofOf } from '../proof/proof.ts'
 import { lastNotAfter, SourceText } from '../model/source-text.ts'
 
 /** From each secret to the end of its line, because a password can have spaces and quotes. In order, and without overlaps. */
@@ -45,16 +46,20 @@ export function withoutMisreadSecrets(source: SourceText, found: ParsedInput | I
     const { start } = stringAround(startOf(secret)) ?? { start: Infinity }
     return start < secret.start || (start === secret.start && source.text[start - 2] === 'b')
   }
-  const secrets = findSecretLines(
-    source,
-    findTextSecrets(source.text).filter((secret) => !isInLiteral(secret)),
-  )
+  const values = findTextSecrets(source.text).filter((secret) => !isInLiteral(secret))
+  const secrets = findSecretLines(source, values)
   if (secrets.length === 0) return undefined
   const secretIn = findOverlap(secrets)
   const isLegible = found.form !== undefined && LEGIBLE_FORMS.includes(found.form)
-  const read = 'problem' in found ? [{ start: found.offset, end: found.offset + 1 }] : unproven.map(extentOf)
+  const valueIn = findOverlap(mergeSecrets(values))
+  // The rest of a secret's line can be more of it, but not with the header or the label of a broken frame.
+  const isFrame = (chunk: InputChunk): boolean =>
+    !valueIn(extentOf(chunk)) &&
+    proofOf(chunk.bytes) >= (isLabelledAsBytes(source.text, extentOf(chunk).start) ? PROOF.smallNumber : PROOF.header)
+  const doubtful = new Set(unproven.filter((chunk) => !isFrame(chunk)))
+  const read = 'problem' in found ? [{ start: found.offset, end: found.offset + 1 }] : [...doubtful].map(extentOf)
   if (!read.some((range) => secretIn(isLegible ? startOf(range) : range))) return undefined
-  const kept = chunks.filter((chunk) => isProven(chunk.bytes) || (isLegible && !secretIn(startOf(extentOf(chunk)))))
+  const kept = chunks.filter((chunk) => !doubtful.has(chunk) || (isLegible && !secretIn(startOf(extentOf(chunk)))))
   return withAsterisks(source, subtract(secrets, kept.map(extentOf).sort(byStart)))
 }
 

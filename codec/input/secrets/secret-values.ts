@@ -1,23 +1,30 @@
-/** A secret that the masking of texts would hide stays masked where it is read as a part of a record. */
-import type { Range } from '../../bytes/range.ts'
-import { maskBytes } from '../../layout/secrets.ts'
-import { findRecordSecrets, isSecretTopic } from '../../nested/secrets/secret-records.ts'
+/**
+ * Judges the records that a text has. Kafka's and Connect's own are judged as in a segment. In all of them, a secret that
+ * the masking of texts would hide stays masked.
+ */
+import { maskBytes, mergeSecrets, secrecyOf, type SecretRange } from '../../layout/secrets.ts'
+import { findRecordSecrets, isSecretValue } from '../../nested/secrets/secret-records.ts'
 import { findTextSecrets } from '../../nested/secrets/text-secrets.ts'
-import { findOwnSecrets, findValueSecrets, maskHeader } from '../../nested/secrets/value-secrets.ts'
+import {
+  findOwnSecrets,
+  findPrintedMetadataSecrets,
+  findValueSecrets,
+  maskHeader,
+} from '../../nested/secrets/value-secrets.ts'
 import { byStart, extentOf } from '../model/claims.ts'
 import type { InputChunk, ParsedInput } from '../model/parsed-input.ts'
 import { findOverlap, STRING_FORMS } from './secret-lines.ts'
 import type { SourceText } from '../model/source-text.ts'
 import type { PrintedPart, PrintedRecord } from '../model/printed-record.ts'
 
-/** Notes the strings and the printed records whose text has a secret. */
+/** Notes the strings and the printed records that have a secret. */
 export function withSecretValues({ text }: SourceText, input: ParsedInput): ParsedInput {
   const isLegible = ({ printed, form = input.form }: InputChunk): boolean =>
     printed !== undefined || STRING_FORMS.includes(form)
   const secrets = input.chunks.some(isLegible) ? findTextSecrets(text).sort(byStart) : []
   if (secrets.length === 0 && !input.chunks.some(({ printed }) => printed && isSecretRecord(printed.record)))
     return input
-  const secretIn = findOverlap(secrets)
+  const secretIn = findOverlap(mergeSecrets(secrets))
   // A record's key and value are two chunks, and must keep sharing it.
   const records = new Map<PrintedRecord, PrintedRecord>()
   const chunks = input.chunks.map((chunk): InputChunk => {
@@ -31,24 +38,29 @@ export function withSecretValues({ text }: SourceText, input: ParsedInput): Pars
   return { ...input, chunks }
 }
 
-const listRecordSecrets = ({ key, value, topic }: PrintedRecord): Range[] =>
-  key && value ? findRecordSecrets(key, value, { inSecretTopic: isSecretTopic(topic) }) : []
+/** Those that the record would have in a segment. */
+function listRecordSecrets({ key, value, caveats, truncated }: PrintedRecord): SecretRange[] {
+  if (!value) return []
+  if (!key && caveats.key && isSecretValue(value)) return [{ start: 0, end: value.length }]
+  const printed = key ? [] : findPrintedMetadataSecrets(value)
+  return printed.length > 0 ? printed : findRecordSecrets(key, value, { isTruncated: truncated?.includes('value') })
+}
 
 const isSecretRecord = (record: PrintedRecord): boolean => listRecordSecrets(record).length > 0
 
 function withMasked(record: PrintedRecord): PrintedRecord {
-  const mask = (bytes: Uint8Array | null): Uint8Array | null => bytes && maskBytes(bytes, findOwnSecrets(bytes))
-  const value = isSecretRecord(record) ? maskBytes(record.value!, listRecordSecrets(record)) : mask(record.value)
-  const masked = { key: mask(record.key), value, headers: record.headers.map(maskHeader) }
-  const isSame =
-    masked.key === record.key &&
-    masked.value === record.value &&
-    masked.headers.every((header, i) => header === record.headers[i])
-  return isSame ? record : { ...record, masked }
+  const ofKey = record.key ? findOwnSecrets(record.key) : []
+  const ofValue = record.value ? mergeSecrets([...listRecordSecrets(record), ...findOwnSecrets(record.value)]) : []
+  const headers = record.headers.map(maskHeader)
+  const hasSecretHeader = headers.some((header, i) => header !== record.headers[i])
+  const secrecy = hasSecretHeader ? 'secret' : secrecyOf([...ofKey, ...ofValue])
+  if (!secrecy) return record
+  const key = record.key && maskBytes(record.key, ofKey)
+  return { ...record, masked: { key, value: record.value && maskBytes(record.value, ofValue), headers, secrecy } }
 }
 
-/** A value that a text has without its record. */
-export function toLoneValue(value: Uint8Array, hasSecret: boolean): PrintedPart {
+/** A value that a text has without its record. `secrets` is what its frame's marks say. */
+export function toLoneValue(value: Uint8Array, secrets: 'named' | 'all' | undefined): PrintedPart {
   const record: PrintedRecord = {
     topic: null,
     partition: null,
@@ -59,6 +71,7 @@ export function toLoneValue(value: Uint8Array, hasSecret: boolean): PrintedPart 
     headers: [],
     caveats: { key: 'not-printed' },
   }
-  const masked = hasSecret && { masked: { key: null, value: maskBytes(value, findValueSecrets(value)), headers: [] } }
-  return { part: 'value', record: { ...record, ...masked } }
+  if (!secrets) return { part: 'value', record: isSecretRecord(record) ? withMasked(record) : record }
+  const masked = maskBytes(value, secrets === 'all' ? [{ start: 0, end: value.length }] : findValueSecrets(value))
+  return { part: 'value', record: { ...record, masked: { key: null, value: masked, headers: [], secrecy: 'secret' } } }
 }

@@ -1,6 +1,7 @@
 /** SASL PLAIN (RFC 4616): authorization id, user name and password, separated by zero bytes. */
 import { isPlainText } from '../row-helpers.ts'
 import type { NestedFormat } from '../nested-format.ts'
+import { isSampleSecret } from '../secrets/sample-secrets.ts'
 import { saslInstance, SaslRows } from './rows.ts'
 
 const MAX_MESSAGE_BYTES = 65536
@@ -47,7 +48,7 @@ export const SASL_PLAIN: NestedFormat = {
       rows.separator()
     }
     const third = rows.find(0)
-    rows.text('password', third < 0 ? end : third, { secret: true })
+    rows.text('password', third < 0 ? end : third, { secret: !isSampleSecret(tape.bytes.subarray(rows.at, end)) })
     if (third >= 0) rows.broken('no third zero byte')
     return { label: 'SASL PLAIN' }
   },

@@ -3,7 +3,7 @@ import type { Layout } from '../../layout/layout.ts'
 import { rowOf } from '../../layout/path.ts'
 import { isBroken } from '../../layout/problem.ts'
 import { readValue } from '../../layout/read-value.ts'
-import type { SecretRange } from '../../layout/secrets.ts'
+import { hasSecrets, type SecretRange } from '../../layout/secrets.ts'
 import { createShapeFilter } from '../../layout/shape-filter.ts'
 import type { Tape } from '../../layout/tape.ts'
 import { hasRightChecksum } from '../../records/walk-records.ts'
@@ -72,3 +72,11 @@ function isFromDamagedBatch(origin: Layout['origin']): boolean {
 /** The secrets of a layout's records, also of compressed ones, which decoding does not mark. `isOpen` gets the offset of their content. */
 export const findCompressedSecrets = (layout: Layout, isOpen?: (start: number) => boolean): SecretRange[] =>
   layout.origin ? [] : findSecretsOfRecords(layout.tape, { opens: (start) => isOpen?.(start) !== true })
+
+/** Whether the outputs of a frame mask a record, a key or a value. `spaces` are its layout and its decompressed content. */
+export const masksRecords = (spaces: readonly Layout[]): boolean =>
+  spaces.some(
+    (layout) => hasSecrets(layout) && (holdsRecords(layout.tape) || VALUE_FORMATS.includes(layout.subject.format)),
+  )
+
+const VALUE_FORMATS: readonly unknown[] = ['record-value', 'metadata-record']

@@ -1,6 +1,7 @@
 /**
  * Finds the secrets in batches by judging each record, without making rows. Bytes that cannot be split into records are
- * masked if they show a record with a secret, or if their topic or their neighbours have secrets.
+ * masked if they show a record with a secret, if their neighbours have secrets, or if their topic is named like one
+ * that has.
  */
 import { int32At } from '../../bytes/numbers.ts'
 import { type Secrecy, type SecretRange, secrecyOf, toSecretRange } from '../../layout/secrets.ts'
@@ -46,17 +47,20 @@ export class SecretScan {
   readonly #found: SecretRange[] = []
   readonly #unread: SecretRange[] = []
   readonly #cursor: RecordCursor
+  /** Whether the topic's name makes all that cannot be read a secret. */
+  readonly #masksUnread: boolean
 
   constructor(
     readonly bytes: Uint8Array,
     readonly options: ScanOptions,
   ) {
     this.#cursor = new RecordCursor(bytes)
+    this.#masksUnread = options.inSecretTopic === true && mayHoldConfigs(options)
   }
 
   /** Can overlap. One is empty if the bytes end just before a secret. */
   get secrets(): SecretRange[] {
-    const secrecy = this.options.inSecretTopic === true ? 'secret' : secrecyOf(this.#found)
+    const secrecy = this.#masksUnread ? 'secret' : secrecyOf(this.#found)
     if (!secrecy) return []
     const unread = this.#unread.filter(({ start, end }) => start < end)
     return this.#found.concat(unread.map(({ start, end }) => toSecretRange(start, end, secrecy)))
@@ -125,9 +129,9 @@ export class SecretScan {
     isTruncated = false,
   ): void {
     const { bytes } = this
-    const { inSecretTopic = false } = this.options
     const mayBeSecret = keyLength < 0 ? startsLikeSecretMetadata(bytes, start) : startsLikeConnectKey(bytes, keyStart)
-    if (!mayBeSecret && !inSecretTopic) return
+    if (!mayBeSecret) return
+    const inSecretTopic = this.#masksUnread
     const key = keyLength < 0 ? null : bytes.subarray(keyStart, keyStart + keyLength)
     for (const range of findRecordSecrets(key, bytes.subarray(start, end), { inSecretTopic, isTruncated, isDamaged }))
       this.#found.push({ ...range, start: start + range.start, end: start + range.end })
@@ -140,7 +144,7 @@ export class SecretScan {
 
   #compressed(batch: BatchCursor, start: number, end: number, isDamaged: () => boolean): void {
     const codec = codecOf(batch.attributes)
-    if (this.options.inSecretTopic === true || !codec) this.unread(searchStartOf(batch), end, start)
+    if (!codec || (this.#masksUnread && batch.isTruncated)) this.unread(searchStartOf(batch), end, start)
     else if (start < end && this.options.opens?.(start) === true) {
       if (!mayHoldConfigs(this.options) && !this.#holdsStatuses(batch, codec, start, end)) return
       // LZ4, Snappy and zstd store the first occurrence of a text as it is.
@@ -163,8 +167,12 @@ export class SecretScan {
     const { decompressors } = this.options
     scratch ??= new Uint8Array(SCRATCH_BYTES)
     const content = decompressContent(codec, this.bytes.subarray(start, end), { magic, decompressors, scratch })
+    const inSecretTopic = this.#masksUnread
     // Without its codec, nothing is known of it.
-    const secrecy = content ? judgeContent(content.bytes, magic, isDamaged) : 'unvetted'
+    const ofUnread = inSecretTopic ? 'secret' : 'unvetted'
+    const secrecy = content
+      ? judgeContent(new SecretScan(content.bytes, { inSecretTopic }), magic, isDamaged)
+      : ofUnread
     if (secrecy) this.#found.push(toSecretRange(start, end, secrecy))
     return secrecy !== undefined || content!.problem === undefined
   }
@@ -174,7 +182,7 @@ export class SecretScan {
     const { bytes, options } = this
     if (start >= end) return this
     this.#unread.push({ start: maskStart, end })
-    if (options.inSecretTopic === true) return this
+    if (this.#masksUnread) return this
     for (const stray of findStraySecrets(bytes.subarray(start, end))) {
       this.#found.push({ ...stray, start: start + stray.start, end })
       if (!stray.isUnvetted) break
@@ -199,7 +207,7 @@ export class SecretScan {
   }
 }
 
-function judgeContent(content: Uint8Array, magic: number, isDamaged: () => boolean): Secrecy | undefined {
-  const scan = new SecretScan(content, {})
-  return secrecyOf((magic < 2 ? scan.batches(0, content.length) : scan.records(0, content.length, isDamaged)).secrets)
+function judgeContent(scan: SecretScan, magic: number, isDamaged: () => boolean): Secrecy | undefined {
+  const { length } = scan.bytes
+  return secrecyOf((magic < 2 ? scan.batches(0, length) : scan.records(0, length, isDamaged)).secrets)
 }

@@ -9,7 +9,7 @@ import {
   markdownTable,
   parseFilter,
 } from '../../index.ts'
-import type { WriterOptions } from './conversation-writer.ts'
+import type { WriterOptions } from './writer-options.ts'
 
 const records = await encodeRecords([
   { records: [0, 1].map((offsetDelta) => ({ offsetDelta, key: null, value: new Uint8Array(50) })) },

@@ -4,55 +4,25 @@ import { concat } from '../../bytes/byte-arrays.ts'
 import { formatQuantity } from '../../bytes/quantities.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import { ExchangeTracker, isFirst } from '../../analysis/exchanges.ts'
-import { type Exchange, type Filter, matchesFilter } from '../../analysis/filter/filter.ts'
-import type { FrameFacts } from '../../analysis/facts/frame-facts.ts'
+import { type Exchange, matchesFilter } from '../../analysis/filter/filter.ts'
 import { type TopicIndex, topicIndexOf } from '../../analysis/facts/topic-index.ts'
 import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import type { CaveatCounts } from '../../conversation/coverage.ts'
-import { findFrameSecrets, learnSecrets, OPENS_ALL } from '../../conversation/frame-secrets.ts'
+import { findFrameSecrets, holdsRecords, learnSecrets, OPENS_ALL } from '../../conversation/frame-secrets.ts'
 import type { FrameSink, Gap } from '../../conversation/kafka-stream.ts'
 import { judgeListedSize, restoreSize } from '../../conversation/listed-size.ts'
 import { ConversationNotes } from '../../analysis/notes.ts'
 import { maskBytes } from '../../layout/secrets.ts'
 import { PcapngWriter } from '../../sources/capture/write-pcapng.ts'
-import type { Schemas } from '../../nested/values/types.ts'
-import { ExchangeLines, type LinePaint } from './exchange-line.ts'
+import { ExchangeLines } from './exchange-line.ts'
 import { type FramePosition, JsonLines, type LineEvent } from './json-lines.ts'
-import type { Decompressors } from '../../records/decompress.ts'
 import { TransactionQueue } from '../../analysis/filter/transaction-queue.ts'
 import type { RecordFrame } from '../../analysis/records/record-frame.ts'
+import { RecordNotes, SECRETS_OPTION_ADVICE } from '../../analysis/filter/record-notes.ts'
+import type { ConversationFormat, WriterOptions } from './writer-options.ts'
 import { WriterRecords } from './writer-records.ts'
 import { OmissionLog, type OmittedExchange } from './omission-log.ts'
 import { joinMarks, type UnseenMark } from '../../conversation/unseen-mark.ts'
-
-export const CONVERSATION_FORMATS = ['text', 'jsonl', 'pcapng', 'raw'] as const
-export type ConversationFormat = (typeof CONVERSATION_FORMATS)[number]
-
-export interface WriterOptions {
-  /** `text`, the default, has a line for each exchange. The others write each frame. */
-  readonly format?: ConversationFormat
-  readonly filter?: Filter
-  readonly showSecrets?: boolean
-  /** Faster decoders of the host, by codec, for searching, printing and masking records. */
-  readonly decompressors?: Decompressors
-  /** Writes unanswered requests at the end, not when their connection closes. Not for pcapng, where the close must follow them. */
-  readonly unansweredLast?: boolean
-  /** The current schemas of keys and values. With them, the text has a line for each record too. */
-  readonly schemas?: (() => Schemas) | undefined
-  /** Facts that are known already. With a subset of the frames, JSON Lines would otherwise lack topic names. */
-  readonly factsOf?: (frame: number) => FrameFacts | undefined
-  /** Holds the output from the first topic id without a name until `resume`, so that the caller can look for the name. */
-  readonly waitsForNames?: boolean
-  /** Gets each exchange that matches, with its bytes and without masking, in place of the text. */
-  readonly onMatch?: ((exchange: Exchange) => void) | undefined
-  /** Colours parts of the text. */
-  readonly paint?: LinePaint
-  /**
-   * The newest JSON line waits for `release` or `end`, so that it can say what is missing after it. A filter implies this.
-   * @internal
-   */
-  readonly holdsLastLine?: boolean
-}
 
 /** Thrown when a log segment or another file of a broker is to be written as pcapng. */
 export class NotTrafficError extends RangeError {}
@@ -82,6 +52,7 @@ export class ConversationWriter {
   readonly #deferredCloses: Connection[] = []
   readonly #exchangeLines: ExchangeLines
   readonly #records: WriterRecords | undefined
+  readonly #recordNotes = new RecordNotes()
   readonly #topics: TopicIndex
   /** The writes that wait for topic names, in order. Undefined if the writer never waits, or no longer does. */
   #held: (() => void)[] | undefined
@@ -111,10 +82,7 @@ export class ConversationWriter {
     if (format !== 'text' || options.schemas || options.onMatch || terms.some(({ needs }) => needs === 'bytes'))
       this.#buffered = new Map()
     if (this.#tracker && (this.#buffered ?? options.filter?.usesTopics))
-      this.#records = new WriterRecords(list, {
-        showSecrets: options.showSecrets,
-        decompressors: options.decompressors,
-      })
+      this.#records = new WriterRecords(list, this.#recordNotes, options)
     const printsRecords = format === 'text' && options.schemas !== undefined
     const usesTransactions = options.filter?.usesTransactions === true
     if (this.#records && (printsRecords || usesTransactions))
@@ -261,18 +229,16 @@ export class ConversationWriter {
 
   /** The caveats of the records that were searched or printed, for `measureCoverage`. */
   get caveats(): Readonly<CaveatCounts> {
-    return this.#records?.notes.counts ?? {}
+    return this.#recordNotes.counts
   }
 
-  /** Sentences on what the filter could not search, and on what it lost. */
+  /** Sentences on what the filter could not search, on what it lost, and on masked records. */
   listNotes(schemaAdvice?: string, topicAdvice?: string): string[] {
-    const { filter } = this.#options
+    const { filter, secretsAdvice = SECRETS_OPTION_ADVICE } = this.#options
     const missed = [...[...this.#topics.namedLate].slice(this.#timelyNames), ...this.#topics.unnamed]
-    return (
-      (filter &&
-        this.#records?.listNotes(filter, this.#hasMatches, missed, { schemas: schemaAdvice, topics: topicAdvice })) ??
-      []
-    )
+    const advice = { schemas: schemaAdvice, topics: topicAdvice }
+    const ofFilter = (filter && this.#records?.listNotes(filter, this.#hasMatches, missed, advice)) ?? []
+    return [...ofFilter, ...this.#recordNotes.masks.format(secretsAdvice)]
   }
 
   /** What was written since the last call. */
@@ -373,6 +339,7 @@ export class ConversationWriter {
     const { showSecrets, decompressors } = this.#options
     const secrets =
       showSecrets === true ? [] : findFrameSecrets(list, index, bytes, gaps, { ...OPENS_ALL, decompressors })
+    if (secrets.length > 0 && holdsRecords(list, index)) this.#recordNotes.masks.isShown = true
     const mark = isFirst(list, index) ? this.#omissions?.keep(index) : undefined
     if (this.#lines) {
       const facts = known ?? (this.#notes ??= new ConversationNotes(list)).take(index, bytes, gaps)

@@ -2,7 +2,7 @@
 import { topicIndexOf } from '../../analysis/facts/topic-index.ts'
 import type { Filter } from '../../analysis/filter/filter.ts'
 import type { ListedRecord } from '../../analysis/records/listed-record.ts'
-import { describeUnnamedTopics, RecordNotes } from '../../analysis/filter/record-notes.ts'
+import { describeUnnamedTopics, RecordNotes, SECRETS_OPTION_ADVICE } from '../../analysis/filter/record-notes.ts'
 import { RecordReader, type RecordReaderOptions } from '../../analysis/records/record-reader.ts'
 import {
   createRecordTest,
@@ -63,6 +63,7 @@ export class RecordListing {
         if (topic === null && topicId !== undefined) this.#unnamedIds.add(topicId)
         if (!matches(record)) continue
         this.hasMatches = true
+        this.notes.masks.addShown(record)
         yield record
       }
     }
@@ -78,9 +79,13 @@ export class RecordListing {
     this.reader.dropBefore(frame)
   }
 
-  /** Sentences on what could not be decoded or named. */
-  listNotes(schemaAdvice?: string, topicAdvice?: string): string[] {
-    return [...this.notes.format(schemaAdvice), ...describeUnnamedTopics([...this.#unnamedIds], topicAdvice)]
+  /** Sentences on what could not be decoded or named, and on what was masked. */
+  listNotes(schemaAdvice?: string, topicAdvice?: string, secretsAdvice = SECRETS_OPTION_ADVICE): string[] {
+    return [
+      ...this.notes.format(schemaAdvice),
+      ...describeUnnamedTopics([...this.#unnamedIds], topicAdvice),
+      ...this.notes.masks.format(secretsAdvice),
+    ]
   }
 
   #dependsOnLaterFrames(exchanges: readonly RecordExchange[]): boolean {

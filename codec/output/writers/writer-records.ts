@@ -8,7 +8,7 @@ import {
   describeBareWord,
   describeLostTopicNames,
   describeUnnamedTopics,
-  RecordNotes,
+  type RecordNotes,
 } from '../../analysis/filter/record-notes.ts'
 import { type RecordFrame, toRecordFrame } from '../../analysis/records/record-frame.ts'
 import { RecordReader, type RecordReaderOptions } from '../../analysis/records/record-reader.ts'
@@ -36,11 +36,11 @@ export class WriterRecords {
   readonly reader: RecordReader
   /** Reads only the frames that are written, so it knows what a reader of the output will know. */
   readonly #saved: FactReader
-  readonly notes = new RecordNotes()
 
   constructor(
     readonly list: FrameList,
-    { showSecrets, decompressors }: RecordReaderOptions,
+    readonly notes: RecordNotes,
+    { showSecrets, decompressors }: Omit<RecordReaderOptions, 'schemas'>,
   ) {
     this.reader = new RecordReader({ showSecrets, decompressors, topics: topicIndexOf(list) })
     this.#saved = new FactReader(list, new TopicIndex())
@@ -77,6 +77,7 @@ export class WriterRecords {
     return Array.from(this.reader.read(frames.map(this.toRecordFrame), notes?.addFault), (record) => {
       if (record.key?.match === 'fits') notes?.addFault('guessed-schema')
       if (record.value?.match === 'fits') notes?.addFault('guessed-schema')
+      this.notes.masks.addShown(record)
       return `    ${recordToText(record)}\n`
     }).join('')
   }

@@ -10,6 +10,7 @@ import { isGuessedRecord } from '../../input/format-input.ts'
 import type { ConnectionEnd, InputConnection } from '../../input/model/parsed-input.ts'
 import { toLoneValue } from '../../input/secrets/secret-values.ts'
 import { ROOT_PATH } from '../../input/model/printed-record.ts'
+import { ALL_ROWS } from '../../nested/secrets/echoed-secrets.ts'
 import type { ConnectionClose } from '../../net/byte-stream.ts'
 import type { ReadOptions } from '../source.ts'
 import { addMark } from '../../conversation/unseen.ts'
@@ -22,6 +23,8 @@ const ALWAYS_LISTED: readonly FrameKind[] = ['message', 'sasl-token', 'record-ba
 
 const hasWrongSize = ({ bytes, spec, sure }: Omit<FoundFrame, 'layout'>): boolean =>
   (sure || spec.side === 'request') && judgeUnfinished(bytes, spec) === 'wrong-size'
+
+const hasMark = ({ marks = [] }: Pick<FoundFrame, 'marks'>, path: string): boolean => marks.some(([at]) => at === path)
 
 export class FrameLister {
   readonly #list: FrameList
@@ -53,7 +56,7 @@ export class FrameLister {
     const connection = this.connect(frame.connection)
     const isLoneValue = !frame.printed && kindOfFormat(spec.format) === 'printed-record'
     const printed = isLoneValue
-      ? toLoneValue(bytes, frame.marks?.some(([path]) => path === ROOT_PATH) === true)
+      ? toLoneValue(bytes, hasMark(frame, ALL_ROWS) ? 'all' : hasMark(frame, ROOT_PATH) ? 'named' : undefined)
       : frame.printed
     // A record is listed once, with its value.
     const isExtraKey = printed?.part === 'key' && printed.record.value !== null
