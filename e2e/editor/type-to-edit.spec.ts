@@ -181,7 +181,8 @@ test('Backspace on a masked value says why it changes nothing', async ({ page })
   await page.locator('.row-name').getByText('password').click()
   await page.keyboard.press('Backspace')
   await expect(page.getByText('password is masked').first()).toBeVisible()
-  await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled()
+  await page.getByRole('button', { name: 'Show secrets' }).click()
+  expect(await hex(page, 'request')).toBe(login.toString('hex'))
 })
 
 test('after a double click on a byte, a few bytes replace its field, and a frame is a new frame', async ({ page }) => {

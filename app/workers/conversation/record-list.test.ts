@@ -4,6 +4,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { runWith } from '../../../cli/testing/fake-io.ts'
 import { encodeRecords, hexDecode, RECORD_FORMATS, utf8Encode } from '../../../codec/index.ts'
+import { jsonRecord } from '../../../codec/testdata/planted-secrets.ts'
 import { readCapture, schemaFiles } from '../../../codec/testdata/values.ts'
 import { ConversationReader } from './conversation-reader.ts'
 import type { RecordsState } from './record-list.ts'
@@ -35,6 +36,27 @@ it('filters again when schemas arrive, and warns when a saved part loses topic n
   await reader.export('pcapng')
   expect(seen.warning).toMatch(/lose topic names.*shipments-proto/)
 })
+
+it.each([1, 3, 500])(
+  'says that the last of %i records is masked: in the table, for a filter and when it is saved',
+  async (count) => {
+    const others = Array.from({ length: count - 1 }, (_, i) => jsonRecord(`order-${i}`, { n: i }))
+    const records = [...others, jsonRecord('connector-pg', { properties: { uri: 'made-up' } })]
+    const { reader, seen, listed } = await open(await encodeRecords([{ records }]), 'a-0/00000000000000000000.log')
+    await listed(count)
+    expect(seen.records!.maskNote).toMatch(/^Secrets in records are masked\. .*Show secrets/)
+    await reader.export('raw', 'list', true)
+    expect(seen.warning).toBeUndefined()
+    await reader.export('raw')
+    expect(seen.warning).toMatch(/^Secrets in records are masked\. .*Include secrets/)
+    reader.filter('value:made-up')
+    await listed(0)
+    expect(seen.records!.maskNote).toContain('the filter could not search them')
+    await expect.poll(() => seen.state?.searchNotes.join()).toContain('the filter could not search them')
+    reader.filter('key:order')
+    await expect.poll(() => seen.records).toMatchObject({ status: 'done', count: count - 1, maskNote: undefined })
+  },
+)
 
 it('reads any rows of a segment, and can be cancelled', async () => {
   const records = Array.from({ length: 100 }, (_, i) => ({ key: null, value: utf8Encode(`v${i}`) }))

@@ -270,7 +270,7 @@ export class RecordList {
   }
 }
 
-const SECRETS_ADVICE =
+export const SECRETS_ADVICE =
   'For the real bytes, open a record and choose Show secrets, or run "wirescope records --show-secrets".'
 
 export const SCHEMA_ADVICE = 'Drop their .avsc or .proto files on the page.'

@@ -12,7 +12,7 @@ import {
 } from '../../../codec/index.ts'
 import type { ListAnalysis } from './list-analysis.ts'
 import { FilterRun, type FilterParts } from './filter-run.ts'
-import { SCHEMA_ADVICE } from './record-list.ts'
+import { SCHEMA_ADVICE, SECRETS_ADVICE } from './record-list.ts'
 import { RowList, type ListRowKind } from './row-list.ts'
 
 const ALL_ROW_KINDS: readonly ListRowKind[] = ['exchange', 'idle', 'rebalance', 'failure', 'close']
@@ -96,6 +96,7 @@ export class ShownList {
         (text) => !inHead.includes(text),
       ),
       ...(this.#matches?.run.notes.format(SCHEMA_ADVICE) ?? []),
+      ...(this.#matches?.run.notes.masks.format(SECRETS_ADVICE) ?? []),
       ...describeUnnamedTopics(filter.usesTopics === true ? [...this.#analysis.topics.unnamed] : []),
       ...(this.rows.exchanges === 0 && !this.isFiltering ? describeBareWord(filter) : []),
     ]
