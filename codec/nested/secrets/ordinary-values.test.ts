@@ -13,6 +13,8 @@ it.each([
   '{"name":"max.token","value":512}',
   'this.key = key;',
   'this.key=key;',
+  'this.key = Objects.requireNonNull(key, "key");',
+  "self.key = key.encode('utf-8')",
   'this.token = other.token2; // "kept"',
   '        self.token = token',
   'self.credentials = load_credentials(path)',

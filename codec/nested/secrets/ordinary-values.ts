@@ -16,8 +16,9 @@ const MEMBER = /^(?:\$?this|self)(?:\.|->)/
 const EXPRESSION =
   /(?<keyword>(?:new|await) )?[&*$]?(?<path>[a-z_]\w*(?:(?:\??\.|->|::)[a-z_]\w*)*)(?<rest>(?:[ ,()[][^;\r\n]{0,300})?)(?:(?<semicolon>;)|$)/imy
 const CALL = /^\((?:.*[)\](,])?\s*$/
-/** The only string that is no secret in an expression: the name of an environment variable. */
-const VARIABLE_NAME = /(?<=(?:[Ee]nv|environ|environ\.get|env::var|EnvironmentVariable)[([])(["'])[A-Z][A-Z\d_]*\1/g
+/** The only strings that are no secrets in an expression: the name of an environment variable, of the value, or of UTF-8. */
+const HARMLESS_STRING =
+  /(?<=(?:[Ee]nv|environ|environ\.get|env::var|EnvironmentVariable)[([])(["'])[A-Z][A-Z\d_]*\1|(["'])(?:key|token|credentials|utf-?8|UTF-8)\2/g
 /** Words, as in `orderId`, `api_token` and `DEFAULT_KEY`, and not random letters. */
 const WORDS = /^(?:[a-z_]+(?:[A-Z][a-z]{2,}|Id)*|[A-Z_]+)$/
 
@@ -33,7 +34,7 @@ function isAssignedByCode(text: string, start: number): boolean {
   if (target === undefined) return false
   const { keyword, path, rest = '', semicolon } = matchAt(EXPRESSION, text, start)
   if (path === undefined) return false
-  const code = (path + rest).replace(VARIABLE_NAME, '').replace(/(?:\/\/| #).*/, '')
+  const code = (path + rest).replace(HARMLESS_STRING, '').replace(/(?:\/\/| #).*/, '')
   if (/["'`]/.test(code)) return false
   if (declaration !== undefined || MEMBER.test(target)) return true
   const name = lastNameOf(path)
