@@ -37,45 +37,27 @@ export interface Leaf {
   readonly id: string
   readonly isUnique: boolean
   readonly isDefault: boolean
-  /** The names of the fields down to it. */
-  readonly names: readonly string[]
-  /** The indexes of the elements around it, each followed by a dot. */
-  readonly owner: string
-  /** The structs around it, the outermost first. An element of an array of scalars has none of its own. */
-  readonly structs: readonly StructValue[]
-  readonly isElement: boolean
+  /** From the struct on: `Topics[0].Name`. */
+  readonly path: string
 }
 
 export function listLeaves(struct: ResolvedStruct, value: StructValue): Leaf[] {
   const leaves: Leaf[] = []
-  type Place = Pick<Leaf, 'names' | 'owner' | 'structs'>
-  const visitStruct = (of: ResolvedStruct, own: StructValue, place: Place): void => {
-    for (const field of listFields(of))
-      visit(field.type, field, own[field.key], {
-        ...place,
-        names: [...place.names, field.name],
-        structs: [...place.structs, own],
-      })
+  const visitStruct = (of: ResolvedStruct, own: StructValue, prefix: string): void => {
+    for (const field of listFields(of)) visit(field.type, field, own[field.key], prefix + field.name)
   }
-  const visit = (type: ResolvedType, field: ResolvedField, own: MemberValue, place: Place): void => {
-    if (type.kind === 'struct' && isStructValue(own)) return visitStruct(type.struct, own, place)
+  const visit = (type: ResolvedType, field: ResolvedField, own: MemberValue, path: string): void => {
+    if (type.kind === 'struct' && isStructValue(own)) return visitStruct(type.struct, own, `${path}.`)
     if (type.kind === 'array' && isArrayValue(own))
-      return own.forEach((one, i) => visit(type.element, field, one, { ...place, owner: `${place.owner}${i}.` }))
+      return own.forEach((one, i) => visit(type.element, field, one, `${path}[${i}]`))
     const isUnique = type.kind !== 'bool' && type.kind !== 'int8'
     const text =
       own instanceof Uint8Array
         ? new TextDecoder().decode(own)
         : JSON.stringify(typeof own === 'bigint' ? Number(own) : own)
     const isDefault = isSameValue(own, field.default) || (type.kind === 'records' && text === '')
-    leaves.push({
-      ...place,
-      field,
-      id: isUnique ? text : `${field.name}=${text}`,
-      isUnique,
-      isDefault,
-      isElement: type !== field.type,
-    })
+    leaves.push({ path, field, id: isUnique ? text : `${field.name}=${text}`, isUnique, isDefault })
   }
-  visitStruct(struct, value, { names: [], owner: '', structs: [] })
+  visitStruct(struct, value, '')
   return leaves
 }

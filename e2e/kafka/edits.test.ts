@@ -80,8 +80,8 @@ it('accepts a Produce to three partitions', { timeout: TIMEOUT_MS }, async () =>
 it('accepts message sets that a step to v3 made batches', { timeout: TIMEOUT_MS }, async () => {
   const message: Edit = { op: 'insert', path: `${PARTITIONS}[0].Records` }
   const bytes = await build('Produce', 2, [set('body.TopicData[0].Name', 'payments'), message, TWO_MORE])
-  const options = { api: getApi('Produce')!, side: 'request', fallback: { bytes, version: 3 } } as const
-  const { body } = await send(changeVersion({ bytes, version: 2 }, options).bytes)
+  const options = { api: getApi('Produce')!, side: 'request', version: 3 } as const
+  const { body } = await send(changeVersion({ bytes, version: 2 }, options)!.bytes)
   const [{ partitionResponses }] = body.responses as [{ partitionResponses: { index: number }[] }]
   expect(partitionResponses.toSorted((a, b) => a.index - b.index)).toMatchObject(ACCEPTED)
 })

@@ -122,7 +122,7 @@ it('lists Produce from version 0, but rejects versions 0 to 2', async () => {
   const { bytes, spec } = recorded('ping-3')
   const options = { api: getApi('Produce')!, side: spec.side }
   const sendIn = (version: number): Promise<Layout> => {
-    const changed = changeVersion({ bytes, version: spec.version }, { ...options, fallback: { bytes, version } })
+    const changed = changeVersion({ bytes, version: spec.version }, { ...options, version })!
     return sendOnce({ bytes: changed.bytes, spec: { ...spec, version } })
   }
   for (const version of [0, 1, 2]) await expect(sendIn(version)).rejects.toThrow('closed the connection')

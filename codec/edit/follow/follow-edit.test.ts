@@ -281,11 +281,11 @@ describe('a nested version', () => {
 })
 
 describe('an API version', () => {
-  type Change = ReturnType<typeof changeVersion>
+  type Change = NonNullable<ReturnType<typeof changeVersion>>
   function step({ bytes, subject }: Layout, version: number, previous?: Change) {
     const { side = 'request', apiKey = 0 } = subject
-    const options = { api: getApi(apiKey)!, side, fallback: { bytes, version }, previous }
-    const change = changeVersion({ bytes, version: subject.version! }, options)
+    const options = { api: getApi(apiKey)!, side, version, steps: previous?.steps }
+    const change = changeVersion({ bytes, version: subject.version! }, options)!
     return { change, layout: decodeFrame(change.bytes, { side, apiKey, version }) }
   }
   const magicsOf = (batches: RecordBatch[]) => batches.map(({ magic = 2 }) => magic)

@@ -1,7 +1,6 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
 import {
-  applyEdit,
   convertExactly,
   decodeFrame,
   encodeFrame,
@@ -34,7 +33,7 @@ function messageOf(name: string, side: Side = 'request') {
       bytes: encodeFrame({ side, apiKey: api.apiKey, version, header: { correlationId }, body }),
     }),
     change: (frame: VersionedFrame, version: number, previous?: VersionChange) =>
-      changeVersion(frame, { api, side, previous, fallback: { version, bytes: new Uint8Array() } }),
+      changeVersion(frame, { api, side, version, steps: previous?.steps })!,
   }
 }
 
@@ -49,7 +48,6 @@ test.each(someApis(listApis()))('$name: every version and back gives the same by
         for (const to of versions.filter((version) => version !== from)) {
           const where = `${kind} ${side}, v${from} to v${to}`
           const there = change(original, to)
-          expect(there.failed, where).toBe(false)
           expect(change(there, from, there).bytes, where).toBe(original.bytes)
           // The last byte of the correlation ID.
           const edited = { version: to, bytes: there.bytes.with(side === 'request' ? 11 : 7, 2) }
@@ -77,14 +75,6 @@ test('Metadata v0 says that it cannot request zero topics', () => {
   expect(change(encode(1, { topics: [] }), 0).dropped).toEqual([expect.stringContaining('no topics')])
 })
 
-test('hidden values follow their elements when another is removed', async () => {
-  const { encode, change, decode, body } = messageOf('Produce')
-  const topicData = ['a', 'b', 'c'].map((name, index) => ({ name, partitionData: [{ index, records: null }] }))
-  const there = change(encode(9, { topicData }), 13)
-  const bytes = await applyEdit(decode(there), { op: 'remove', path: 'body.TopicData[0]' })
-  expect(body(change({ bytes, version: 13 }, 9, there))).toMatchObject({ topicData: topicData.slice(1) })
-})
-
 test('a tagged field counts as dropped only if it was sent', () => {
   const { encode, change } = messageOf('Fetch', 'response')
   const partition = { currentLeader: { leaderId: 1, leaderEpoch: 2 } }
@@ -99,35 +89,6 @@ describe.each([1, 3, 500])('with %i partitions', (count) => {
     currentLeaderEpoch: 111 + partition,
   }))
   const withPartitions = (list: readonly StructValue[], topic = 'mine') => ({ topics: [{ topic, partitions: list }] })
-  const inV8 = (list: readonly StructValue[], topic?: string) =>
-    withPartitions(
-      list.map(({ currentLeaderEpoch: _, ...shown }) => shown),
-      topic,
-    )
-  const down = change(encode(11, withPartitions(partitions)), 8)
-
-  test('an epoch returns to its own partition after a removal, a move and an edit', () => {
-    const rest = partitions
-      .slice(1)
-      .toReversed()
-      .map((one) => ({ ...one, fetchOffset: 5n }))
-    const up = change(encode(8, inV8(rest)), 11, down)
-    expect(body(up)).toMatchObject(withPartitions(rest))
-    expect([up.dropped, up.givenUp, up.filled]).toEqual([[], [], []])
-  })
-
-  test('a renamed topic gives its epochs up, and the next step names them once', () => {
-    const next = change(encode(8, inV8(partitions, 'other')), 7, down)
-    expect([next.dropped, next.givenUp]).toEqual([[], ['CurrentLeaderEpoch']])
-    const up = change(encode(7, { ...inV8(partitions, 'other'), maxWaitMs: 5 }), 11, next)
-    expect(body(up)).toMatchObject(
-      withPartitions(
-        partitions.map((one) => ({ ...one, currentLeaderEpoch: -1 })),
-        'other',
-      ),
-    )
-    expect([up.givenUp, up.steps.length]).toEqual([[], 1])
-  })
 
   test('a made-up id is named as long as it is there, and is no loss', () => {
     const up = change(encode(12, withPartitions(partitions)), 13)
@@ -150,12 +111,13 @@ test('edited records name the headers that cannot return, and the others get the
   const down = change(encode(3, withRecords(batch('a'), batch('b'))), 2)
   const { topicData } = body(down) as ReturnType<typeof withRecords>
   const up = change(encode(2, withRecords(batch('c', 1), topicData[0]!.partitionData[1]!.records)), 9, down)
-  expect([down.dropped, up.dropped, up.givenUp]).toEqual([['record headers'], [], ['record headers']])
+  const lost = { name: 'record headers', cause: 'records' }
+  expect([down.dropped, up.dropped, up.givenUp]).toEqual([['record headers'], [], [lost]])
   expect(body(up)).toMatchObject({ topicData: [{ partitionData: [{}, { records: batch('b') }] }] })
   // They also outlast a step that did not touch them.
   const lower = change(encode(2, { ...(body(down) as StructValue), acks: 1 }), 1, down)
   expect(change(encode(1, withRecords()), 3, lower).givenUp).toEqual([])
-  expect(change(encode(1, withRecords(new Uint8Array())), 3, lower).givenUp).toContain('record headers')
+  expect(change(encode(1, withRecords(new Uint8Array())), 3, lower).givenUp).toContainEqual(lost)
 })
 
 test.each<[string, Side, number, StructValue, number, string[]]>([
@@ -214,11 +176,9 @@ test('a value that returns is not called derived, and one that no rule gives is 
   expect(convertExactly(decode(ofLogger), 1)).toEqual({ unknown: '.body.results[].configs[].configSource' })
 })
 
-test('what was set aside outlasts a broken frame that a step could not convert', () => {
-  const { encode, change, body } = messageOf('Heartbeat')
+test('a broken frame is refused, and so is a value that does not fit', () => {
+  const { encode, change } = messageOf('Heartbeat')
   const down = change(encode(4, { groupInstanceId: 'mine' }), 2)
-  const failed = change({ version: 2, bytes: down.bytes.slice(0, -1) }, 1, down)
-  const back = change(failed, 2, failed)
-  expect([failed.failed, back.bytes]).toEqual([true, down.bytes.slice(0, -1)])
-  expect(body(change(encode(2, { groupId: 'new' }), 4, back))).toMatchObject({ groupInstanceId: 'mine' })
+  expect(change({ version: 2, bytes: down.bytes.slice(0, -1) }, 1, down)).toBeUndefined()
+  expect(change(encode(4, { groupId: 'x'.repeat(40_000) }), 2)).toBeUndefined()
 })

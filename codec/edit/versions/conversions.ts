@@ -5,6 +5,7 @@
 import { ERROR } from '../../catalog/api-keys.ts'
 import type { StructValue, Value } from '../../schema/types.ts'
 import { isArrayValue, isSameValue, isStructValue, type Loss, type MemberValue } from './carry-over.ts'
+import { mapRows } from './origins.ts'
 
 type StructFields = Readonly<Record<string, MemberValue>>
 
@@ -28,16 +29,21 @@ export interface Notes {
 interface Conversion {
   readonly up: (struct: StructFields, notes: Notes) => StructFields
   readonly down: (struct: StructFields, notes: Notes) => StructFields
+  /** The key of the array of structs whose first element is all that the old form has room for. */
+  readonly batch?: string
 }
 
 export const elementsOf = (value: MemberValue): readonly Value[] => (isArrayValue(value) ? value : [])
 const fieldsOf = (value: MemberValue): StructFields => (isStructValue(value) ? value : {})
 export const structsIn = (value: MemberValue): readonly StructFields[] => elementsOf(value).map(fieldsOf)
+const mapStructs = (array: MemberValue, convert: (element: StructFields) => StructFields | MemberValue): Value[] =>
+  mapRows(elementsOf(array), (element) => convert(fieldsOf(element)) as Value)
 
 /** Fields move into the first element of `array`. A pair has the old and the new key. */
 function batched(array: string, ...keys: readonly (string | readonly [string, string])[]): Conversion {
   const pairs = keys.map((key) => (typeof key === 'string' ? ([key, key] as const) : key))
   return {
+    batch: array,
     up: (struct) => ({ [array]: [Object.fromEntries(pairs.map(([old, key]) => [key, struct[old]])) as StructValue] }),
     down: (struct) => Object.fromEntries(pairs.map(([old, key]) => [old, structsIn(struct[array])[0]?.[key]])),
   }
@@ -45,8 +51,8 @@ function batched(array: string, ...keys: readonly (string | readonly [string, st
 
 /** An array of values becomes an array of structs, which have the value under `key`. Only a name can be null there. */
 const wrapped = (old: string, array: string, key: string): Conversion => ({
-  up: (struct) => ({ [array]: elementsOf(struct[old]).map((value) => ({ [key]: value })) }),
-  down: (struct) => ({ [old]: structsIn(struct[array]).map((element) => (element[key] ?? '') as Value) }),
+  up: (struct) => ({ [array]: mapRows(elementsOf(struct[old]), (value) => ({ [key]: value })) }),
+  down: (struct) => ({ [old]: mapStructs(struct[array], (element) => element[key] ?? '') }),
 })
 
 /** Applies a conversion to each element of an array. */
@@ -54,7 +60,7 @@ function inEach(array: string, conversion: Conversion): Conversion {
   const apply =
     (convert: Conversion['up']): Conversion['up'] =>
     (struct, notes) => ({
-      [array]: structsIn(struct[array]).map((element) => ({ ...element, ...convert(element, notes) }) as StructValue),
+      [array]: mapStructs(struct[array], (element) => ({ ...element, ...convert(element, notes) })),
     })
   return { up: apply(conversion.up), down: apply(conversion.down) }
 }
@@ -112,7 +118,7 @@ const OWN_SOURCES: ReadonlyMap<unknown, number> = new Map([
 /** As `DescribeConfigsResponse` of Kafka 3.9 reads v0. The admin client throws on the sources -1 and UNKNOWN. */
 const CONFIG_SOURCE: Conversion = {
   up: ({ resourceType, configs }, notes) => ({
-    configs: structsIn(configs).map((config) => {
+    configs: mapStructs(configs, (config) => {
       const configSource = config.isDefault === true ? DEFAULT_CONFIG : OWN_SOURCES.get(resourceType)
       if (configSource === undefined)
         notes.underivable = {
@@ -120,11 +126,11 @@ const CONFIG_SOURCE: Conversion = {
           reason: 'unknown-value',
           path: 'body.Results[].Configs[].ConfigSource',
         }
-      return { ...config, configSource } as StructValue
+      return { ...config, configSource }
     }),
   }),
   down: ({ configs }) => ({
-    configs: structsIn(configs).map((one) => ({ ...one, isDefault: one.configSource === DEFAULT_CONFIG })),
+    configs: mapStructs(configs, (one) => ({ ...one, isDefault: one.configSource === DEFAULT_CONFIG })),
   }),
 }
 
@@ -249,6 +255,27 @@ const listCrossed = (message: string, from: number, to: number) =>
 /** Whether the two versions express something in different ways. */
 export const isConverted = (message: string, from: number, to: number): boolean =>
   listCrossed(message, from, to).length > 0
+
+/** An array that a message has from version `since` on. Before, the body has the fields of its first element. */
+export interface Batch {
+  readonly key: string
+  readonly since: number
+  /** A body of any version, as if it began with the element at `index`. If it lacks that one, those fields have no value. */
+  readonly select: (body: StructValue, index: number) => StructValue
+}
+
+export function findBatch(message: string): Batch | undefined {
+  const [, since, conversion] = CONVERSIONS.find(([name, , { batch }]) => name === message && batch) ?? []
+  if (!conversion) return undefined
+  const key = conversion.batch!
+  const select: Batch['select'] = (body, index) => {
+    const batch = { [key]: index < 0 ? [] : elementsOf(body[key]).slice(index) }
+    return index === 0
+      ? body
+      : ({ ...body, ...batch, ...conversion.down(batch, { derived: new Map() }) } as StructValue)
+  }
+  return { key, since: since!, select }
+}
 
 /** The body of a message, with its values in the fields where version `to` expects them. */
 export function convertBody(message: string, body: StructValue, from: number, to: number, notes: Notes): StructValue {

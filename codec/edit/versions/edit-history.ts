@@ -2,8 +2,10 @@
 import { decodePlain } from '../../frame/decode.ts'
 import { hasRecordFormats } from '../samples.ts'
 import type { MemberValue } from './carry-over.ts'
+import { type Batch, elementsOf, findBatch } from './conversions.ts'
 import { type FrameValues, moveValues, structsOf, type Subject, valuesOf } from './convert-values.ts'
-import { createMerger, type Merging, shareUnedited } from './merge-edits.ts'
+import { createMerger, type Merging, pairWithShown } from './merge-edits.ts'
+import { NEW, type Origins, SOURCES } from './origins.ts'
 import { convertRecords } from './record-versions.ts'
 
 export interface VersionedFrame {
@@ -25,24 +27,36 @@ export class EditHistory {
   readonly versions: readonly number[]
   readonly #first: ReadFrame
   readonly #steps: readonly { readonly shown: ReadFrame; readonly edited: ReadFrame }[]
+  readonly #batch: Batch | undefined
+  /** The index that the batch's first element had in the first frame, and after the edits of each step. */
+  readonly #leads = [0]
   readonly #recordVersions = new Map<Uint8Array, number>()
 
   constructor(
     private readonly subject: Subject,
-    steps: readonly { readonly from: VersionedFrame; readonly to: VersionedFrame }[],
+    steps: readonly { readonly from: VersionedFrame; readonly to: VersionedFrame; readonly origins?: Origins }[],
     readonly newest: ReadFrame,
   ) {
     const read = (frame: VersionedFrame): ReadFrame => ({ values: readValues(subject, frame), version: frame.version })
     this.#first = steps[0] ? read(steps[0].from) : newest
-    this.#steps = steps.map(({ to }, i) => {
+    this.#steps = steps.map(({ to, origins }, i) => {
       const [shown, next] = [read(to), steps[i + 1]?.from]
       const { values, version } = next ? read(next) : newest
-      return { shown, edited: { values: shareUnedited(shown.values, values) as FrameValues, version } }
+      const paired = pairWithShown(shown.values, values, origins && { parts: { body: origins } })
+      return { shown, edited: { values: paired as FrameValues, version } }
     })
     if (steps.length > 0 && hasRecordFormats(subject.api[subject.side]))
       for (const { values, version } of [this.#first, ...this.#steps.map(({ edited }) => edited)])
         this.#noteRecords(values.body, version)
-    this.versions = [...new Set([...steps.map(({ from }) => from.version), newest.version])]
+    this.#batch = findBatch(subject.api[subject.side])
+    for (const { edited } of this.#steps.toReversed()) {
+      const sources = this.#batch && SOURCES.get(elementsOf(edited.values.body[this.#batch.key]))
+      this.#leads.unshift(sources ? (sources.indexes[this.#leads[0]!] ?? NEW) : this.#leads[0]!)
+    }
+    const versions = [...steps.map(({ from }) => from.version), newest.version]
+    // The values of an element that is no longer the first are only seen in a version with the batch.
+    if (this.#leads[0] !== 0 && Math.min(...versions) < this.#batch!.since) versions.push(this.#batch!.since)
+    this.versions = [...new Set(versions)]
   }
 
   #noteRecords(value: MemberValue, version: number): void {
@@ -57,20 +71,29 @@ export class EditHistory {
   }
 
   /** The values of all frames, moved to `version`. Only the newest edits are reported: earlier steps have told the rest. */
-  merge(version: number, { givenUp, ...options }: Omit<Merging, 'onLostRecords'>): FrameValues {
+  merge(version: number, { onGivenUp, ...options }: Omit<Merging, 'onLostRecords'>): FrameValues {
     const { subject } = this
     const structs = structsOf(subject, version)
-    const move = (frame: ReadFrame): FrameValues => moveValues(subject, frame.values, frame.version, version)
-    let full = move(this.#first)
-    for (const step of this.#steps) {
-      const told = step === this.#steps.at(-1) ? givenUp : undefined
-      const onLostRecords = (records: Uint8Array): void => {
+    // A version without the batch shows the element that is first now, wherever that was in the earlier frames.
+    const batch = this.#batch && version < this.#batch.since ? this.#batch : undefined
+    const move = ({ values: { header, body }, version: own }: ReadFrame, at: number): FrameValues =>
+      moveValues(subject, { header, body: batch?.select(body, this.#leads[at]!) ?? body }, own, version)
+    let full = move(this.#first, 0)
+    for (const [i, step] of this.#steps.entries()) {
+      const report = step === this.#steps.at(-1) ? onGivenUp : undefined
+      const onLostRecords: Merging['onLostRecords'] = (records, why) => {
         const versions = { message: subject.api[subject.side], from: this.versionOf(records), to: step.shown.version }
-        if (told) convertRecords(records, versions, told)
+        const names = new Set<string>()
+        if (report) convertRecords(records, versions, names)
+        for (const name of names) report!({ name, ...why })
       }
-      const [shown, edited] = [move(step.shown), move(step.edited)]
+      const [shown, edited] = [move(step.shown, i), move(step.edited, i + 1)]
       const mergePart = (part: keyof FrameValues) =>
-        createMerger(structs[part], { ...options, givenUp: told, onLostRecords })(full[part], shown[part], edited[part])
+        createMerger(structs[part], { ...options, onGivenUp: report, onLostRecords })(
+          full[part],
+          shown[part],
+          edited[part],
+        )
       full = { header: mergePart('header'), body: mergePart('body') }
     }
     return full

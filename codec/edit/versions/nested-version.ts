@@ -186,8 +186,8 @@ function changeRequestVersion(
   report: EditReport,
 ): Uint8Array | undefined {
   if (!inRange(api.versions, to)) return undefined
-  const change = changeVersion({ bytes, version: from }, { api, side: 'request', fallback: { bytes, version: to } })
-  if (change.failed) return undefined
+  const change = changeVersion({ bytes, version: from }, { api, side: 'request', version: to })
+  if (!change) return undefined
   for (const name of change.dropped) report.dropped.add(name)
   report.filled.push(...(change.filled ?? []))
   return change.bytes

@@ -17,8 +17,8 @@ async function computeFrame(row: FigureRow, preset: Preset): Promise<FigureFrame
   for (const edit of [...(preset.edits ?? []), ...(row.edits ?? [])])
     bytes = await applyEdit(decodeAs(bytes, spec), { ...edit, path: fullPath(row, edit.path) })
   if (version !== spec.version) {
-    const options = { api: getApi(spec.apiKey)!, side: spec.side, fallback: { bytes, version } }
-    bytes = changeVersion({ bytes, version: spec.version }, options).bytes
+    const options = { api: getApi(spec.apiKey)!, side: spec.side, version }
+    bytes = changeVersion({ bytes, version: spec.version }, options)!.bytes
   }
   return { bytes, spec: { ...spec, version, ...preset.readAs?.[spec.side] } }
 }
