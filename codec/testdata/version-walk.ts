@@ -4,7 +4,7 @@
  */
 import { applyEdit } from '../edit/apply-edit.ts'
 import { type Edit, elementRows } from '../edit/edit.ts'
-import { changeVersion, isUnedited, type VersionStep } from '../edit/versions/change-version.ts'
+import { changeVersion, type VersionStep } from '../edit/versions/change-version.ts'
 import { structsOf, type Subject, valuesOf } from '../edit/versions/convert-values.ts'
 import { followElements } from '../edit/versions/follow-elements.ts'
 import { writeBytes } from '../edit/write-bytes.ts'
@@ -47,6 +47,7 @@ export class VersionWalk {
   /** By the path in the newest version. A lost value cannot return, and the next step must name it. */
   #own = new Map<string, Leaf & { readonly isLost?: boolean }>()
   readonly #filled = new Set<string>()
+  readonly #givenUp = new Set<string>()
   /** Whether the edits since the last step allow the next one to give values up. */
   #mayGiveUp = false
   #steps: readonly VersionStep[] = []
@@ -92,8 +93,6 @@ export class VersionWalk {
   step(version: number): string[] {
     this.log.push(`to v${version}`)
     const frame = { bytes: this.#layout.bytes, version: this.version }
-    const last = this.#steps.at(-1)
-    const isEdited = !last || !isUnedited(last, frame.bytes)
     const change = changeVersion(frame, { ...this.subject, version, steps: this.#steps })
     if (!change) return ['refused']
     this.version = version
@@ -110,8 +109,9 @@ export class VersionWalk {
       if (leaf.isUnique && !leaf.isDefault && !isNamed(givenUp, key, leaf)) faults.push(`lost unnamed: ${key}`)
       this.#own.delete(key)
     }
-    // Steps without an edit between them are one, and tell the same.
-    if (lost.length === 0 && !this.#mayGiveUp && isEdited) faults.push(...givenUp.map((name) => `given up: ${name}`))
+    // The way back to an earlier step tells its losses again.
+    if (lost.length > 0 || this.#mayGiveUp) for (const name of givenUp) this.#givenUp.add(name)
+    faults.push(...givenUp.filter((name) => !this.#givenUp.has(name)).map((name) => `given up: ${name}`))
     this.#mayGiveUp = false
 
     const shown = this.#listShown()

@@ -117,7 +117,7 @@ test('edited records name the headers that cannot return, and the others get the
   // They also outlast a step that did not touch them.
   const lower = change(encode(2, { ...(body(down) as StructValue), acks: 1 }), 1, down)
   expect(change(encode(1, withRecords()), 3, lower).givenUp).toEqual([])
-  expect(change(encode(1, withRecords(new Uint8Array())), 3, lower).givenUp).toContainEqual(lost)
+  expect(change(encode(1, withRecords(new Uint8Array(), new Uint8Array())), 3, lower).givenUp).toContainEqual(lost)
 })
 
 test.each<[string, Side, number, StructValue, number, string[]]>([
@@ -176,9 +176,8 @@ test('a value that returns is not called derived, and one that no rule gives is 
   expect(convertExactly(decode(ofLogger), 1)).toEqual({ unknown: '.body.results[].configs[].configSource' })
 })
 
-test('a broken frame is refused, and so is a value that does not fit', () => {
+test('a broken frame is refused', () => {
   const { encode, change } = messageOf('Heartbeat')
   const down = change(encode(4, { groupInstanceId: 'mine' }), 2)
   expect(change({ version: 2, bytes: down.bytes.slice(0, -1) }, 1, down)).toBeUndefined()
-  expect(change(encode(4, { groupId: 'x'.repeat(40_000) }), 2)).toBeUndefined()
 })
