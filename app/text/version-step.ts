@@ -17,12 +17,8 @@ const CAUSES = {
 
 /** A sentence for each array and cause. */
 function describeGivenUp(part: string, { givenUp = [] }: Report): string[] {
-  const groups = new Map<string, string[]>()
-  for (const { name, array, cause } of givenUp) {
-    const end = `${array ? ` in ${array}` : ''}${CAUSES[cause ?? 'unknown']}`
-    groups.set(end, [...(groups.get(end) ?? []), name])
-  }
-  return [...groups].map(([end, names]) => `The ${part} has lost ${names.join(', ')}${end}.`)
+  const groups = Map.groupBy(givenUp, ({ array, cause }) => (array ? ` in ${array}` : '') + CAUSES[cause ?? 'unknown'])
+  return [...groups].map(([end, values]) => `The ${part} has lost ${values.map(({ name }) => name).join(', ')}${end}.`)
 }
 
 /** What is made up or keeps its format. `part` is such as `request`. */

@@ -92,14 +92,8 @@ function createKeyReader({ fields }: ResolvedStruct): KeyReader | undefined {
 
 /** For each element after the edits, its index before. Elements without a unique key match only if none changed. */
 function matchByKey(before: readonly Value[], after: readonly Value[], readKey: KeyReader | undefined): number[] {
-  const group = (elements: readonly Value[]): Map<unknown, number[]> => {
-    const groups = new Map<unknown, number[]>()
-    for (const [i, element] of elements.entries()) {
-      const key = readKey?.(element)
-      if (!groups.get(key)?.push(i)) groups.set(key, [i])
-    }
-    return groups
-  }
+  const group = (elements: readonly Value[]): Map<unknown, number[]> =>
+    Map.groupBy(elements.keys(), (i) => readKey?.(elements[i]!))
   const [olds, sources] = [group(before), listNew(after.length)]
   for (const [key, indexes] of group(after)) {
     const old = olds.get(key) ?? []
