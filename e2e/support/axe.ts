@@ -4,7 +4,11 @@ import { createRequire } from 'node:module'
 import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
 
-const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
+/** The name of a row or cell leaves out its offset and description, which a screen reader would repeat at every step. */
+const RULES = [{ id: 'label-content-name-mismatch', selector: '*:not([role=treeitem]):not([role=gridcell])' }]
+
+const axeSource = `${readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')}
+axe.configure(${JSON.stringify({ rules: RULES })})`
 
 /** One line for each violation, of all rules or only of `rules`. */
 export async function findings(page: Page, rules?: readonly string[]): Promise<string[]> {
