@@ -1,5 +1,5 @@
 /** The pane of every page that shows frames: one bar, and below it one frame at full width or two side by side. */
-import { useEffect, useLayoutEffect, useMemo, useRef, type ReactNode, type UIEvent } from 'react'
+import { Suspense, useEffect, useLayoutEffect, useMemo, useRef, type ReactNode, type UIEvent } from 'react'
 import { flushSync } from 'react-dom'
 import { useStore } from 'zustand'
 import type { ByteDocument } from '../../document/byte-document.ts'
@@ -7,7 +7,8 @@ import { selectionStore } from '../../document/selection.ts'
 import { ShownBytesProvider } from '../../document/shown-bytes.ts'
 import { usePageCommands } from '../../routing/page-commands.ts'
 import type { PeerFrame } from '../compare/compare-menu.tsx'
-import { BrokerBar } from '../send/broker-bar.tsx'
+import { useBroker } from '../../document/broker-store.ts'
+import { lazyPart } from '../../ui/lazy-part.tsx'
 import { SendButton } from '../send/send-button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
 import { retractUndoable } from '../../ui/messages.ts'
@@ -26,6 +27,9 @@ import { type PaneView, useCanShowBoth, useIsBoth, useIsEveryField } from './pan
 import { useFindKey } from './use-find-key.ts'
 import './frame-pane.css'
 import './pane-bar.css'
+
+/** The static site never has a broker. */
+const BrokerBar = lazyPart(async () => (await import('../send/broker-bar.tsx')).BrokerBar, 'The broker’s status')
 
 const VIEWS = [
   { value: 'grid', label: 'Grid' },
@@ -87,6 +91,7 @@ export function FramePane(props: FramePaneProps) {
     [frames, onCurrent],
   )
   const { history } = frame.shown.document
+  const hasBroker = useBroker((broker) => broker.isEnabled)
   useEffect(() => retractUndoable, [history])
   usePageCommands(
     useMemo(
@@ -177,7 +182,11 @@ export function FramePane(props: FramePaneProps) {
           <PaneTools {...props} frame={frame} isBoth={isBoth} side={current === 0 ? first : second} onBar={showBar} />
           {send && <SendButton {...send} verdict={request.verdict} />}
         </div>
-        {send && <BrokerBar {...send}>{isBadgeBelow && frame.badge}</BrokerBar>}
+        {send && hasBroker && (
+          <Suspense>
+            <BrokerBar {...send}>{isBadgeBelow && frame.badge}</BrokerBar>
+          </Suspense>
+        )}
       </ShownBytesProvider>
       {mismatchBar !== 'none' && <MismatchBar frames={frames} isHeld={mismatchBar === 'held'} />}
       <div

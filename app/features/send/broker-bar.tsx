@@ -1,4 +1,4 @@
-/** The choice of broker node and the status of the last send. It renders nothing on the static site. */
+/** The choice of broker node and the status of the last send. */
 import { type PropsWithChildren, type ReactNode, useRef } from 'react'
 import { apiName, formatRange, sameBytes, visibleText, type Cluster, type FrameSpec } from '../../../codec/index.ts'
 import { useBroker } from '../../document/broker-store.ts'
@@ -18,15 +18,13 @@ interface BrokerBarProps {
 /** `children` follow the choice of the node. */
 export function BrokerBar({ children, ...props }: PropsWithChildren<BrokerBarProps>): ReactNode {
   return (
-    useBroker((broker) => broker.isEnabled) && (
-      <section className="broker-bar" aria-label="Broker">
-        <NodeChoice>{children}</NodeChoice>
-        <SendStatus {...props} />
-        <a className="text-button" href="./?live&tab=exchanges" title="Everything that was sent, to compare or save">
-          Conversation
-        </a>
-      </section>
-    )
+    <section className="broker-bar" aria-label="Broker">
+      <NodeChoice>{children}</NodeChoice>
+      <SendStatus {...props} />
+      <a className="text-button" href="./?live&tab=exchanges" title="Everything that was sent, to compare or save">
+        Conversation
+      </a>
+    </section>
   )
 }
 
