@@ -1,99 +1,137 @@
-/** Saves one document to browser storage while it changes. */
+/** Saves one document of one tab while it changes. Each state that is saved, or named in a history entry, gets a key. */
 import { onFlushWrites } from '../ui/flush-writes.ts'
-import type { StoredDocuments, StoredInfo, WriteFailure } from './stored-documents.ts'
+import { newId, type SaveResult, type StoredDocuments, type StoredInfo } from './stored-documents.ts'
 
 /** How long a document has to stay unchanged before it is written. */
 const DEBOUNCE_MS = 500
+/** A history entry that names an older state opens the document's newest record. */
+const MAX_CONTINUED = 100
 
-/** The current state of a document, as it is to be stored. */
-export interface DocumentSnapshot extends Omit<StoredInfo, 'id' | 'changedAt'> {
+/** A state of a document, as it is to be stored. */
+export interface DocumentSnapshot extends Omit<StoredInfo, 'id' | 'changedAt' | 'document' | 'continues'> {
   readonly content: unknown
 }
 
-/** `skipped`: there is nothing to store, or it has a secret. `removed`: a secret has also cost it its stored version. */
-export type SaveResult = 'stored' | 'skipped' | 'removed' | WriteFailure
-
-export interface AutosaveOptions {
-  readonly documents: StoredDocuments
-  /** The `changedAt` of the stored document when it was loaded; undefined if it did not come from storage. */
-  readonly readAt?: number
-  /** Resolves to whether only this tab can write the document from now on. */
-  readonly claim: (id: string) => Promise<boolean>
-  /** What to store: null for nothing, `secret` if it must not be stored. */
-  readonly draft: () => DocumentSnapshot | null | 'secret' | Promise<DocumentSnapshot | null>
-  /** Gives the document another id, because this tab may not write the one that it began with. Returns the id. */
-  readonly rename: () => string
-  /** Called after each write that no newer change has followed. */
-  readonly onWritten?: (result: SaveResult) => void
+/** A state of a document. It is made after each keystroke, so it leaves the work to `snapshot`. */
+export interface Draft {
+  /** The same parts mean the same state. What the user only looks at is not among them. */
+  readonly parts: readonly unknown[]
+  /** Whether it needs a record. If not, it is saved only to continue an earlier record. */
+  readonly isNeeded: boolean
+  readonly snapshot: () => DocumentSnapshot
 }
 
-/** Saves the document under `id`. Call the returned function after each change. */
-export function createAutosave(
-  id: string,
-  { documents, readAt, claim, draft, rename, onWritten }: AutosaveOptions,
-): () => void {
-  let changedAt = readAt ?? 0
-  let timer: ReturnType<typeof setTimeout> | undefined
-  let claimed: Promise<string | undefined> | undefined
-  let writing = Promise.resolve()
-  let writes = 0
-  let isLocked: Promise<boolean> | undefined
-  /** The writes that have succeeded, or still may. */
-  let storedCount = 0
-  /** Unsubscribes from `flushWrites`; undefined while nothing is unsaved. */
-  let stop: (() => void) | undefined
+/** How a history entry names a state. Its property names must not change. */
+export interface StateName {
+  readonly document: string
+  /** The key of the last state that the tab has stored or opened. */
+  readonly record?: string | undefined
+  /** The key that the shown state will have as a record. */
+  readonly unsaved?: string | undefined
+}
 
-  /** The id to write to. Undefined if the storage cannot say whether `id` has another tab's work. */
-  const claimOne = async (): Promise<string | undefined> => {
-    if (await (isLocked ??= claim(id))) {
-      const known = await documents.find(id)
-      if (known === 'unavailable') return (claimed = undefined)
-      if (known === undefined || known.changedAt === readAt) return id
+interface Unsaved {
+  readonly draft: Draft
+  name?: Required<Pick<StoredInfo, 'id' | 'continues'>>
+  writing?: Promise<void> | undefined
+}
+
+export class Autosave {
+  /** That of the last write, until the next one ends. */
+  result: SaveResult | undefined
+  /** Whether the last write has masked a secret that this tab has. */
+  isMasked = false
+  #record: string | undefined
+  /** The oldest first. */
+  #keys: string[]
+  #unsaved: Unsaved | undefined
+  #timer: ReturnType<typeof setTimeout> | undefined
+  #stopFlushing: (() => void) | undefined
+
+  /** `keys` are the states that it continues, with `record` among them. */
+  constructor(
+    private readonly documents: StoredDocuments,
+    readonly document: string,
+    private readonly onChange: () => void,
+    { record, keys = [] }: { readonly record?: string | undefined; readonly keys?: readonly string[] } = {},
+  ) {
+    this.#record = record
+    this.#keys = [...keys]
+  }
+
+  get record(): string | undefined {
+    return this.#record
+  }
+
+  get isUnsaved(): boolean {
+    return this.#unsaved !== undefined
+  }
+
+  /** Whether this is its document, or the key of one of its states. */
+  has(name: string): boolean {
+    return name === this.document || this.#keys.includes(name)
+  }
+
+  name(): StateName {
+    return { document: this.document, record: this.#record, unsaved: this.#unsaved && this.#name(this.#unsaved).id }
+  }
+
+  update(draft: Draft): void {
+    if (!draft.isNeeded && this.#keys.length === 0) return this.#settle()
+    this.#unsaved = { draft }
+    // A write that has failed is tried again there too.
+    this.#stopFlushing ??= onFlushWrites(() => this.flush())
+    clearTimeout(this.#timer)
+    this.#timer = setTimeout(() => void this.flush(), DEBOUNCE_MS)
+  }
+
+  /** Begins the write before it returns, because the page may be closing. */
+  async flush(): Promise<void> {
+    clearTimeout(this.#timer)
+    const unsaved = this.#unsaved
+    if (unsaved) await (unsaved.writing ??= this.#write(unsaved))
+  }
+
+  /** Lets the next record continue those of a document whose beginning was undone. */
+  absorb(undone: Autosave): void {
+    this.#keys = [...new Set([...this.#keys, ...undone.#listContinued()])]
+    undone.#settle()
+  }
+
+  #listContinued(): string[] {
+    // Many failed writes must not push out the last record.
+    return [...new Set([...(this.#record === undefined ? [] : [this.#record]), ...this.#keys.slice(-MAX_CONTINUED)])]
+  }
+
+  #name(unsaved: Unsaved): NonNullable<Unsaved['name']> {
+    if (!unsaved.name) {
+      unsaved.name = { id: newId(), continues: this.#listContinued() }
+      this.#keys.push(unsaved.name.id)
     }
-    // Another tab has written the document, or may do so, so this tab saves a copy.
-    const copy = rename()
-    await claim(copy)
-    return copy
+    return unsaved.name
   }
-  const save = async (): Promise<SaveResult> => {
-    const own = await (claimed ??= claimOne())
-    const now = await draft()
-    if (now === null || now === 'secret') {
-      // What this page wrote can hold the start of the secret, so it is removed. A version stored before this page
-      // stays: an earlier release may not have recognised its secret.
-      if (own === undefined || (now === 'secret' && storedCount === 0)) return 'skipped'
-      await documents.remove([own])
-      return now === 'secret' ? 'removed' : 'skipped'
+
+  async #write(unsaved: Unsaved): Promise<void> {
+    const { content, ...info } = unsaved.draft.snapshot()
+    const name = this.#name(unsaved)
+    const result = await this.documents.add(
+      { ...info, ...name, document: this.document, changedAt: Date.now() },
+      content,
+    )
+    unsaved.writing = undefined
+    const isNewest = this.#keys.indexOf(name.id) > this.#keys.indexOf(this.#record ?? '')
+    if (result === 'stored' && isNewest)
+      [this.#record, this.isMasked] = [name.id, info.isMasked === true && !info.isUnlisted]
+    if (this.#unsaved === unsaved) {
+      if (result === 'stored') this.#settle()
+      this.result = result
     }
-    if (own === undefined) return 'unavailable'
-    const { content, ...info } = now
-    storedCount++
-    const result = await documents.write({ ...info, id: own, changedAt }, content)
-    if (result !== 'stored') storedCount--
-    return result
+    this.onChange()
   }
-  const write = async (): Promise<void> => {
-    const number = ++writes
-    const result = await save()
-    if (timer !== undefined || number !== writes) return
-    onWritten?.(result)
-    stop?.()
-    stop = undefined
-  }
-  const writeNow = (): void => {
-    clearTimeout(timer)
-    timer = undefined
-    writing = write()
-  }
-  return () => {
-    stop ??= onFlushWrites(() => {
-      if (timer !== undefined) writeNow()
-      return writing
-    })
-    // Other tabs tell versions apart by their time, and a clock can be set back.
-    changedAt = Math.max(Date.now(), changedAt + 1)
-    clearTimeout(timer)
-    timer = setTimeout(writeNow, DEBOUNCE_MS)
-    claimed ??= claimOne()
+
+  #settle(): void {
+    clearTimeout(this.#timer)
+    this.#stopFlushing?.()
+    this.#unsaved = this.#stopFlushing = this.result = undefined
   }
 }

@@ -31,7 +31,7 @@ describe('a document', () => {
 
   it('reads its bytes in another way, which is undone like an edit', () => {
     const document = commit()
-    document.replace({ spec: { format: 'recordset' } })
+    document.amend({ spec: { format: 'recordset' } })
     expect(document.store.getState().layout.problems).not.toEqual([])
     document.undo()
     expect(document.store.getState().layout.problems).toEqual([])

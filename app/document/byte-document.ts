@@ -7,7 +7,7 @@
  *                          `-> the value does not fit: `refusal` is set, and the bytes stay
  *
  * Edits are asynchronous, because one inside a compressed batch may have to load a codec, so a queue keeps them in
- * order. Undo, redo, `replace` and `write` act at once: they clear the queue and raise `epoch`, which discards the edit
+ * order. Undo, redo, `write` and whole new frames act at once: they clear the queue and raise `epoch`, which discards the edit
  * in flight.
  *
  * Every keystroke in a field is applied to the rows from before the first one, and is compared with them. So no text on
@@ -17,6 +17,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import {
   type Edit,
   editAndReport,
+  followElements,
   type FrameSpec,
   type Layout,
   type PrintedPart,
@@ -38,7 +39,16 @@ import { createHistory, type Undoable, type UndoHistory } from './history.ts'
 import { createRowOpener, type OpenedRow } from './opened-rows.ts'
 import { schemaStore } from './schema-store.ts'
 import { markSelectionIncidental } from './selection.ts'
-import { layoutOf, NO_FORMATS, type DocumentSource, type Formats } from './source.ts'
+import {
+  isSameSource,
+  layoutOf,
+  markEdited,
+  NO_FORMATS,
+  type DocumentSource,
+  type Formats,
+  toSource,
+} from './source.ts'
+import { noteSecrets } from './stored-secrets.ts'
 
 /** An edit, and the rows before it. Keystrokes in one field are one edit. */
 export interface LastEdit extends Pick<DocumentState, 'layout' | 'opened'> {
@@ -75,6 +85,8 @@ export interface ByteDocument extends Undoable {
   /** The source that it was created with. */
   readonly original: DocumentSource
   readonly topics: KnownTopics | undefined
+  /** Whether its page stores its edits. */
+  readonly isStored: boolean
   /** Its undo and redo, which several documents can share. */
   readonly history: UndoHistory
   /**
@@ -97,8 +109,15 @@ export interface ByteDocument extends Undoable {
   flush(): Promise<void>
   /** Reverts everything typed into a field since it was last left, and removes it from the undo history. */
   cancel(path: string): Promise<void>
-  /** Replaces the bytes, or the way they are decoded, as one undo step. It clears the marks, and sets none. */
-  replace(next: Partial<DocumentSource>): void
+  /**
+   * Shows another frame, as one undo step. It clears the marks, and sets none. If the user has edited this one, its page
+   * begins a new document.
+   */
+  replace(next: Partial<DocumentSource> & Pick<DocumentSource, 'bytes'>): void
+  /** The same for a change that continues the frame: a fix, or another way to decode it. */
+  amend(next: Partial<Pick<DocumentSource, 'bytes' | 'spec' | 'formats'>>): void
+  /** The same for a source that says itself what is edited, as that of a version step does. */
+  continueWith(next: DocumentSource): void
   /** Marks what a fix has changed since `before`, in one step or several. */
   markFix(before: Layout, splices?: readonly Splice[]): void
   /**
@@ -138,6 +157,8 @@ interface DocumentParts {
   readonly specAfter?: (before: DocumentSource, bytes: Uint8Array) => FrameSpec
   /** Replaces the codec's function in tests. */
   readonly editAndReport?: typeof editAndReport
+  /** Given by a page that stores edits. It is called in the undo step that replaces an edited frame. */
+  readonly beginDocument?: (() => void) | undefined
   /** Called when a field was set or reverted, with the layout from before its first keystroke. */
   readonly onSet?: (path: string, before: Layout) => void
 }
@@ -150,6 +171,8 @@ const editBytes: typeof editAndReport = async (layout, edit) => {
   if (result.bytes.length > LARGE_DOCUMENT_BYTES) await new Promise((resolve) => setTimeout(resolve))
   return result
 }
+
+type Decoded = DocumentSource & { readonly layout: Layout }
 
 /** What a document shows of its last change. */
 type Marks = Pick<DocumentState, 'changed' | 'was' | 'lastEdit' | 'isTyping'>
@@ -173,9 +196,9 @@ const NO_MARKS: Marks = { changed: [], was: null, lastEdit: null, isTyping: fals
 const marksBefore = ({ changed, was }: DocumentState): Marks => ({ ...NO_MARKS, changed, was })
 
 export function createByteDocument(first: NewDocument, parts: DocumentParts = {}): ByteDocument {
-  const { history = createHistory(), editAndReport: splice = editBytes, onSet } = parts
+  const { history = createHistory(), editAndReport: splice = editBytes, onSet, beginDocument } = parts
   const specAfter = parts.specAfter ?? (({ spec }: DocumentSource) => spec)
-  const original: DocumentSource = { bytes: first.bytes, spec: first.spec, formats: first.formats ?? NO_FORMATS }
+  const original = toSource({ ...first, formats: first.formats ?? NO_FORMATS, unedited: undefined })
   const store = createStore<DocumentState>()(() => ({
     ...original,
     layout: layoutOf(original, first.topics, first.printed),
@@ -199,18 +222,24 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     | { readonly source: DocumentSource; readonly rows: Pick<DocumentState, 'layout' | 'opened'> }
     | undefined
 
-  const decoded = ({ bytes, spec, formats }: DocumentSource) => ({
-    bytes,
-    spec,
-    formats,
-    layout: layoutOf({ bytes, spec, formats }, document.topics, first.printed),
+  const decoded = (next: DocumentSource): Decoded => ({
+    ...toSource(next),
+    layout: layoutOf(next, document.topics, first.printed),
   })
-  const source = (): DocumentSource => {
-    const { bytes, spec, formats } = store.getState()
-    return { bytes, spec, formats }
+  const source = (): DocumentSource => toSource(store.getState())
+
+  /** Without an `edit`, nothing says where elements have moved. */
+  const decodeEdited = (
+    before: Decoded,
+    next: Pick<DocumentSource, 'bytes' | 'spec' | 'formats'>,
+    edit?: Edit,
+  ): Decoded => {
+    const after = decoded({ ...before, ...next })
+    const steps = before.steps && followElements(before.steps, before.layout, after.layout, edit)
+    return { ...after, ...markEdited(before, { ...after, steps }) }
   }
 
-  const show = (next: DocumentSource & { readonly layout: Layout }, marks: Marks): void => {
+  const show = (next: Decoded, marks: Marks): void => {
     store.setState({ ...next, ...marks, refusal: null })
     markSelectionIncidental()
     retractDropped?.()
@@ -243,13 +272,13 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     const isFromInput = isTyped || edit === continued?.waiting
     if (continued) continued.waiting = undefined
     const spec = specAfter(before, result.bytes)
-    const next = { ...source(), bytes: result.bytes, spec, ...(formats && { formats }) }
-    if (isSame(next, now)) {
+    let after = decodeEdited(before, { bytes: result.bytes, spec, formats: formats ?? now.formats }, edit)
+    const next = toSource(after)
+    if (isSameSource(next, now)) {
       if (now.refusal !== null) store.setState({ refusal: null })
       return
     }
     typing = op === 'set' ? (continued ?? { path, before, forget: history.mark(document), holds: false }) : undefined
-    let after = decoded(next)
     if (typing) {
       const isGone = (): boolean => before.layout.row(path) >= 0 && after.layout.row(path) < 0
       // Content that follows a version is meant to be read differently.
@@ -261,12 +290,12 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       }
     }
     const from = history.record(document, source(), typing?.path, isFromInput ? Infinity : undefined)
-    if (isSame(next, from)) {
+    if (isSameSource(next, from)) {
       history.drop()
       after = { ...after, bytes: from.bytes }
     }
     const lastEdit = { layout: before.layout, opened: before.opened, op, path }
-    if (isSame(next, before)) show(after, marksBefore(before))
+    if (isSameSource(next, before)) show(after, marksBefore(before))
     else
       show(after, {
         changed: changedRanges(before.layout, after.layout),
@@ -281,12 +310,33 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   }
   const queue = createEditQueue()
 
-  const restore = (next: DocumentSource): void => {
+  const restore = (next: DocumentSource, after = decoded(next)): void => {
     epoch++
     queue.clear()
     typing = undefined
-    const [before, after] = [store.getState(), decoded(next)]
+    const before = store.getState()
     show(after, { ...NO_MARKS, changed: knownSteps.find(before.bytes, after.bytes) ?? restoredRanges(before, after) })
+  }
+
+  /** Shows a whole new source as one undo step. */
+  const step = (after: Decoded, isNewDocument = false): void => {
+    const { lockReason } = store.getState()
+    const before = source()
+    if (lockReason && after.bytes !== before.bytes) return say(lockReason)
+    if (isSameSource(before, after)) return store.setState(NO_MARKS)
+    history.group(() => {
+      if (isNewDocument) beginDocument?.()
+      history.record(document, before)
+      knownSteps.add(before.bytes, after.bytes, [])
+      restore(after, after)
+    })
+  }
+
+  /** The parts of a source that a command has left out stay, but the spec follows the bytes. */
+  const complete = (next: Partial<DocumentSource>): Pick<DocumentSource, 'bytes' | 'spec' | 'formats'> => {
+    const before = source()
+    const { bytes, spec, formats } = { ...before, ...next }
+    return { bytes, formats, spec: sameSpec(spec, before.spec) ? specAfter({ ...before, spec }, bytes) : spec }
   }
 
   const leaveField = async (next?: string): Promise<void> => {
@@ -313,6 +363,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     id: first.id,
     original,
     topics: first.topics,
+    isStored: beginDocument !== undefined,
     store,
     history,
     source,
@@ -337,22 +388,14 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       await rows.settled()
     },
     replace(next) {
-      const { lockReason } = store.getState()
-      if (lockReason && next.bytes) {
-        say(lockReason)
-        return
-      }
-      const before = source()
-      const after = { ...before, ...next }
-      if (sameSpec(after.spec, before.spec)) after.spec = specAfter({ ...before, spec: after.spec }, after.bytes)
-      if (isSame(before, after)) {
-        if (next.bytes) store.setState(NO_MARKS)
-        return
-      }
-      history.record(document, before)
-      knownSteps.add(before.bytes, after.bytes, [])
-      restore(after)
+      const { steps, maskedLengths } = next
+      step(decoded({ ...complete(next), steps, maskedLengths }), source().unedited !== undefined)
     },
+    amend(next) {
+      const after = decodeEdited(store.getState(), complete(next))
+      if (next.bytes || !isSameSource(source(), after)) step(after)
+    },
+    continueWith: (next) => step(decoded(next)),
     markFix(before, splices) {
       const { bytes, layout } = store.getState()
       const changed = fixedRanges(before, layout, splices)
@@ -375,8 +418,8 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
         isBack || path === undefined
           ? null
           : { was: previousValue(base, { op: 'null', path }), lastEdit: { ...base, op: 'write' as const, path } }
-      const next = { ...source(), bytes: isBack ? from.bytes : bytes, spec: specAfter(from, bytes) }
-      show(decoded(next), { ...NO_MARKS, ...edit })
+      const next = { bytes: isBack ? from.bytes : bytes, spec: specAfter(from, bytes), formats: before.formats }
+      show(decodeEdited({ ...from, layout: base.layout }, next), { ...NO_MARKS, ...edit })
     },
     follow(bytes) {
       history.join(document, source())
@@ -395,8 +438,6 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     undo: () => history.undo(),
     redo: () => history.redo(),
   }
+  if (document.isStored) store.subscribe(noteSecrets)
   return document
 }
-
-const isSame = (a: DocumentSource, b: DocumentSource): boolean =>
-  sameBytes(a.bytes, b.bytes) && a.formats === b.formats && sameSpec(a.spec, b.spec)

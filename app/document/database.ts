@@ -33,27 +33,19 @@ export function createDatabaseStorage(name: string): DocumentStorage {
         (infos, contents) => [infos.getAll() as IDBRequest<FoundInfo[]>, contents.getAllKeys()] as const,
       )
       const stored = new Set(keys.result)
-      // Without a size, it counts as unreadable, and is removed.
-      return listed.result.map((info) => (stored.has(info.id) ? info : { ...info, size: NaN }))
+      return listed.result.filter(({ id }) => stored.has(id))
     },
     read: async (id) => (await run('readonly', (_, contents) => contents.get(id) as IDBRequest<unknown>)).result,
-    async write(info, content) {
+    async add(info, content) {
       // Store the content first: if the browser cannot clone it, this throws before any metadata is written.
-      const [before, ...puts] = await run(
-        'readwrite',
-        (infos, contents) => [infos.get(info.id), contents.put(content, info.id), infos.put(info)] as const,
-      )
+      const puts = await run('readwrite', (infos, contents) => [contents.put(content, info.id), infos.put(info)])
       // After `commit`, a failed request need not abort the others. WebKit's private windows refuse a File that way.
       const error = puts.find((put) => put.error)?.error
-      if (error && before.result) await run('readwrite', (infos) => infos.put(before.result))
+      if (error) await run('readwrite', (...stores) => stores.map((store) => store.delete(info.id)))
       if (error) throw error
     },
-    async remove(ids, isUnwanted) {
-      if (!isUnwanted) {
-        await run('readwrite', (...stores) => ids.forEach((id) => stores.forEach((store) => store.delete(id))))
-        return
-      }
-      const usage = await measureUsage()
+    async remove(ids, isUnwanted, awaitsRoom) {
+      const usage = awaitsRoom ? await measureUsage() : NaN
       let freed = 0
       const removeUnwanted = (infos: IDBObjectStore, contents: IDBObjectStore): void => {
         for (const id of ids) {
@@ -66,7 +58,7 @@ export function createDatabaseStorage(name: string): DocumentStorage {
         }
       }
       await run('readwrite', removeUnwanted, true)
-      if (freed > MIN_BLOB_BYTES) await awaitUsageBelow(usage)
+      if (awaitsRoom && freed > MIN_BLOB_BYTES) await awaitUsageBelow(usage)
     },
   }
 }

@@ -21,7 +21,7 @@ export interface UndoHistory {
   readonly store: StoreApi<{ readonly canUndo: boolean; readonly canRedo: boolean }>
   /**
    * Records the state of a document before a change, and clears the redo steps. Consecutive changes with the same
-   * `key`, less than `pause` milliseconds apart, are one step. Returns the state before that step.
+   * `key`, less than `pause` milliseconds apart, are one step. So is a group. Returns the state before that step.
    */
   record<State extends UndoState>(document: Undoable<State>, before: State, key?: string, pause?: number): State
   /** Adds a document to the step of the current run of keystrokes, which has changed it too. */
@@ -38,8 +38,8 @@ export interface UndoHistory {
   restrictTo(documents: readonly Undoable[]): () => void
   /** Makes one step of all that `change` records. */
   group(change: () => void): void
-  /** Whether the next redo changes this document. */
-  isInNextRedo(document: Undoable<UndoState>): boolean
+  /** Calls `listener` now or, while a step changes several documents, once at its end. */
+  afterStep(listener: () => void): void
   /** Goes back one step. Returns false without a step. */
   readonly undo: () => boolean
   /** Goes forward one step again. Returns false without a step. */
@@ -57,6 +57,18 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
   let run: { readonly document: Undoable<UndoState>; readonly key: string; time: number } | undefined
   let grouped: UndoStep | undefined
   let scope: readonly Undoable<UndoState>[] | undefined
+  let waiting: Set<() => void> | undefined
+
+  const asOneStep = (change: () => void): void => {
+    if (waiting) return change()
+    const listeners = (waiting = new Set<() => void>())
+    try {
+      change()
+    } finally {
+      waiting = undefined
+    }
+    for (const listener of listeners) listener()
+  }
 
   const findNext = (stack: readonly UndoStep[]): number =>
     stack.findLastIndex((step) => [...step.keys()].every((document) => scope?.includes(document) ?? true))
@@ -76,7 +88,7 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
     if (next < 0) return false
     const step = from.splice(next, 1)[0]!
     to.push(new Map([...step.keys()].map((document) => [document, document.source()])))
-    for (const [document, source] of step) document.restore(source)
+    asOneStep(() => step.forEach((source, document) => document.restore(source)))
     updateStore()
     return true
   }
@@ -93,7 +105,7 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
       run = key === undefined ? undefined : { document, key, time }
       if (grouped === undefined) push(new Map([[document, before]]))
       else if (!grouped.has(document)) grouped.set(document, before)
-      return before
+      return (grouped?.get(document) ?? before) as typeof before
     },
     join(document, before) {
       const step = run && past.at(-1)
@@ -139,14 +151,19 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
       }
       const step: UndoStep = new Map()
       grouped = step
-      try {
-        change()
-      } finally {
-        grouped = undefined
-      }
-      if (step.size > 0) push(step)
+      asOneStep(() => {
+        try {
+          change()
+        } finally {
+          grouped = undefined
+        }
+        if (step.size > 0) push(step)
+      })
     },
-    isInNextRedo: (document) => future[findNext(future)]?.has(document) === true,
+    afterStep(listener) {
+      if (waiting) waiting.add(listener)
+      else listener()
+    },
     undo: () => go(past, future),
     redo: () => go(future, past),
   }

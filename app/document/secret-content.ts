@@ -1,4 +1,4 @@
-/** The secrets of a document: with any it is not stored, and what leaves the page has them masked. */
+/** The secrets of a document: what leaves the page has them masked. */
 import {
   findMarkedSecrets,
   findSecrets,
@@ -6,7 +6,6 @@ import {
   maskBytes,
   type Range,
   type Secrecy,
-  secrecyOf,
   secrecyOfLayout,
   strongestOf,
 } from '../../codec/index.ts'
@@ -30,10 +29,6 @@ export const documentSecrets = (state: DocumentState, layout = state.layout): Ra
 /** The same for drawing, which opens nothing. */
 export const shownSecrets = (state: DocumentState, layout = state.layout): Range[] =>
   findMarkedSecrets(layout, openedLayouts(state))
-
-/** A value that is only not known to be harmless is stored, so that a reload loses nothing. */
-export const mayBeStored = (state: DocumentState): boolean =>
-  documentSecrecy(state) !== 'secret' && secrecyOf(documentSecrets(state)) !== 'secret'
 
 /** What bytes or a text hold, for a sentence. */
 export const nameSecrecy = (secrecy: Secrecy | undefined): string =>

@@ -4,11 +4,14 @@ import {
   KnownSecrets,
   openedAs,
   openValues,
+  sameBytes,
+  sameSpec,
   type SecretMark,
   toMark,
   type FrameSpec,
   type Layout,
   type PrintedPart,
+  type VersionStep,
 } from '../../codec/index.ts'
 import type { KnownTopics } from '../workers/paste-types.ts'
 import { schemaStore } from './schema-store.ts'
@@ -60,8 +63,44 @@ export interface DocumentSource {
   /** How the bytes are decoded. */
   readonly spec: FrameSpec
   readonly formats: Formats
+  /** What the frame was before the user edited it; absent if it has not been edited since it was last replaced. */
+  readonly unedited?: Pick<DocumentSource, 'bytes' | 'spec'> | undefined
+  /** The version steps that led to it, the oldest first. Their frames have the values that this version lacks. */
+  readonly steps?: readonly VersionStep[] | undefined
+  /** Set if it comes from a record or a link in which asterisks had replaced secrets: their lengths, where known. */
+  readonly maskedLengths?: readonly number[] | undefined
   /** Only on its way to another page: the names of topic ids, as its own page knew them. */
   readonly topicNames?: KnownTopics['names'] | undefined
+}
+
+/** With every property, so that it can take the place of another source in a store. */
+export const toSource = ({ bytes, spec, formats, unedited, steps, maskedLengths }: DocumentSource): DocumentSource => ({
+  bytes,
+  spec,
+  formats,
+  unedited,
+  steps,
+  maskedLengths,
+})
+
+export const isSameSource = (a: DocumentSource, b: DocumentSource): boolean =>
+  sameBytes(a.bytes, b.bytes) &&
+  a.formats === b.formats &&
+  sameSpec(a.spec, b.spec) &&
+  a.steps === b.steps &&
+  !a.unedited === !b.unedited
+
+/** Whether a frame has values in its version steps that it does not show. */
+export const hidesValues = ({ steps }: Pick<DocumentSource, 'steps'>): boolean =>
+  (steps?.at(-1)?.to.dropped.length ?? 0) > 0
+
+/** `after` as an edit of `before`. A frame that is edited back to what it was counts as unedited again. */
+export function markEdited(before: DocumentSource, after: DocumentSource): DocumentSource {
+  if (after.steps === before.steps && sameBytes(after.bytes, before.bytes))
+    return { ...after, unedited: before.unedited }
+  const { unedited = { bytes: before.bytes, spec: before.spec } } = before
+  const isBack = sameBytes(after.bytes, unedited.bytes) && !hidesValues(after)
+  return { ...after, unedited: isBack ? undefined : unedited }
 }
 
 /** The most rows for decoded keys and values. Every keystroke decodes them again. */

@@ -6,9 +6,10 @@ import type { DocumentSource } from './source.ts'
 
 type Names = KnownTopics['names']
 
-/** A document's frame for another page. */
+/** A document's frame for another page. Its edits count there too, unless its own page stores them. */
 export const sourceWithNames = (document: ByteDocument): DocumentSource => ({
   ...document.source(),
+  ...(document.isStored && { unedited: undefined }),
   topicNames: document.topics?.names,
 })
 

@@ -3,9 +3,17 @@
  * Chromium ignores them after 200. So a burst is delayed and merged, and a refused write is retried. Meanwhile `currentUrl` and
  * `currentEntry` give what is about to be written, so read them instead of `location` and `history.state`.
  */
+import type { StateName } from '../document/autosave.ts'
 import type { StoredTopicNames } from '../document/topic-names.ts'
 import { onFlushWrites } from '../ui/flush-writes.ts'
 import type { RecordRef } from '../workers/conversation/record-list.ts'
+
+/** Its property names must not change. One with another version is ignored. */
+export interface ShownState extends StateName {
+  readonly formatVersion: 1
+  /** The ids of the edited frames; absent if the URL does not have the frames of this state. */
+  readonly edited?: readonly string[] | undefined
+}
 
 /** What the browser stores with each entry of its history. */
 export interface HistoryEntry {
@@ -13,8 +21,16 @@ export interface HistoryEntry {
   readonly scrollY?: number
   /** The id of the document that is open in this entry. */
   readonly document?: string
-  /** The revision of the editor's document that the URL holds in full; 0 or absent if there is none. */
-  readonly revision?: number
+  /** The state that the page showed last. Its document can be a later one than that of the visit. */
+  readonly shown?: ShownState | undefined
+  /** Written by releases up to 2.0.0: the revision of the editor's document that the URL holds in full. */
+  readonly revision?: number | undefined
+  /** Whether the editor's response is the one that Error has made. */
+  readonly isError?: true | undefined
+  /** What is selected in a paste. */
+  readonly view?:
+    | { readonly selected: number; readonly selectedError?: number | null; readonly field?: string | undefined }
+    | undefined
   /** The names of the topic ids in the frames of the editor or of Compare. */
   readonly topicNames?: StoredTopicNames
   /** The filter of the table of pasted records. */

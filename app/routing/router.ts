@@ -5,8 +5,8 @@
  *   link, navigate() -> pushUrl() -+
  *   Back, Forward ----> popstate --+-> startVisit() -> Visit { route, document, handover } -> useVisit()
  *
- * The route is parsed from the URL. `document` is an id in the history entry. Pages store their edits under it, so Back
- * and reload find them again. `handover` passes frames to the next page in memory, without encoding them in the URL.
+ * The route is parsed from the URL. `document` is an id in the history entry. Pages add the state that they show, so Back
+ * and reload find it again. `handover` passes frames to the next page in memory, without encoding them in the URL.
  * A page writes its own state into the URL with `replacePageUrl`, which does not start a visit.
  */
 import { useSyncExternalStore } from 'react'
@@ -14,7 +14,9 @@ import { getApi, type ApiInfo, type Side } from '../../codec/index.ts'
 import type { SendAttempt } from '../document/broker-store.ts'
 import { flushWrites } from '../ui/flush-writes.ts'
 import { isPlainClick } from '../ui/keys.ts'
+import { viewStore } from '../ui/view-store.ts'
 import type { DocumentSource } from '../document/source.ts'
+import { newId } from '../document/stored-documents.ts'
 import {
   currentEntry,
   currentUrl,
@@ -47,7 +49,7 @@ export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', DocumentSource>
 export interface Visit {
   /** Grows with every visit. */
   readonly id: number
-  /** The id of the open document. It is stored in the history entry, so it survives Back, Forward and reload. */
+  /** The document that the visit began with, or a state of it. It is stored in the history entry, so it survives Back, Forward and reload. */
   readonly document: string
   /** Whether the document existed before this visit, so that the storage may have its edits. */
   readonly isReturn: boolean
@@ -102,7 +104,7 @@ export function restoreScrollAfterLoad(): void {
 /** The sessionStorage key of `editedDocuments`. */
 export const EDITED_KEY = 'wirescope.edited'
 
-/** The documents of this tab that hold edits, by the URL of their page without query and fragment. */
+/** The stored states of this tab that hold edits, by the URL of their page without query and fragment. */
 export const editedDocuments = loadEditedDocuments()
 
 function loadEditedDocuments(): Map<string, string> {
@@ -129,11 +131,6 @@ function resolveDocument(isLink: boolean): Pick<Visit, 'document' | 'isReturn'> 
   return { document, isReturn: known !== undefined }
 }
 
-/** An id for a document that no other tab has. */
-export function newId(): string {
-  return `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}`
-}
-
 /** The route of the current URL. A URL that gives an API by its key or a former name is rewritten to its name. */
 function resolveRoute(): Visit['route'] {
   const route = routeOf(new URL(currentUrl().href))
@@ -152,7 +149,9 @@ function resolveRoute(): Visit['route'] {
 
 function startVisit(handover: Handover = {}): void {
   cancelScrollRestore()
+  const left = current
   current = { id: current.id + 1, ...resolveDocument(true), route: resolveRoute(), handover }
+  if (current.document !== left.document) viewStore.getState().showSecrets(false)
   if (current.route.page === 'front') navigationHooks.onFrontPage?.()
   for (const listener of listeners) listener()
 }
@@ -186,10 +185,19 @@ export function replacePageUrl(visit: Visit, search: string, hash: string, entry
   if (visit.id === current.id) replaceUrl({ search: withPresent(search, readPresent()), hash }, entry)
 }
 
-/** The same, but as a new entry of the history for the same document. */
+/** The same for the history entry alone. */
+export function replaceEntry(visit: Visit, entry: HistoryEntry): void {
+  if (visit.id === current.id) replaceUrl({}, entry)
+}
+
+/** Writes the state of a page as a new entry of the history for the same document. */
 export function pushPageUrl(visit: Visit, search: string, hash: string, entry?: HistoryEntry): void {
   if (visit.id !== current.id) return
-  pushUrl(Object.assign(new URL(currentUrl().href), { search, hash }).href, { ...entry, document: visit.document })
+  pushUrl(Object.assign(new URL(currentUrl().href), { search, hash }).href, {
+    ...entry,
+    document: visit.document,
+    shown: currentEntry()?.shown,
+  })
 }
 
 /** The value of `present` for each frame of a page. The second is the response, except in a comparison. */

@@ -3,7 +3,7 @@ import { sumOf } from '../../codec/index.ts'
 import type { DocumentStorage, FoundInfo } from '../document/stored-documents.ts'
 
 export interface MemoryStorage extends DocumentStorage {
-  /** In bytes. As in Chromium, a write needs room beside the version that it replaces. */
+  /** In bytes. */
   quota: number
   readonly held: Map<string, { readonly info: FoundInfo; readonly content: unknown }>
 }
@@ -15,13 +15,13 @@ export function createMemoryStorage(): MemoryStorage {
     held,
     list: () => Promise.resolve([...held.values()].map(({ info }) => info)),
     read: (id) => Promise.resolve(held.get(id)?.content),
-    write(info, content) {
+    add(info, content) {
       if (sumOf([...held.values()], (one) => one.info.size ?? 0) + info.size > storage.quota)
         return Promise.reject(new DOMException('No room', 'QuotaExceededError'))
       held.set(info.id, { info, content: structuredClone(content) })
       return Promise.resolve()
     },
-    remove(ids, isUnwanted = () => true) {
+    remove(ids, isUnwanted) {
       for (const id of ids) if (held.has(id) && isUnwanted(held.get(id)!.info)) held.delete(id)
       return Promise.resolve()
     },

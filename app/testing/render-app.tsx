@@ -8,6 +8,8 @@ import { App } from '../app.tsx'
 import { selectionStore } from '../document/selection.ts'
 import { PAGES } from '../page-table.tsx'
 import { DECODER_PARTS } from '../pages/conversation/lazy-parts.ts'
+import type { EditorExchange } from '../pages/api/exchange.ts'
+import { openExchanges } from '../pages/api/sync-url.ts'
 import { resetHistoryWrites } from '../routing/browser-history.ts'
 import { activate, activePaste } from '../features/paste/active-paste.ts'
 import { Paste } from '../features/paste/paste.ts'
@@ -55,6 +57,9 @@ function reset(): void {
   messageStore.setState(messageStore.getInitialState(), true)
   activate(new Paste())
 }
+
+/** The exchange of the editor. */
+export const shownExchange = (): EditorExchange => openExchanges.models.at(-1)!
 
 /** The paste of the decode page. */
 export const shownPaste = (): Paste => activePaste.getState().paste!

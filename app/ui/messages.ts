@@ -42,7 +42,10 @@ export function clearAnnouncement(): void {
 }
 
 /** Shows a confirmation, which disappears after its reading time. */
-export const say = (text: string): void => show({ text, isWarning: false, actions: [] })
+export const say = (text: string): void => offer(text)
+
+/** Like `say`, with buttons. */
+export const offer = (text: string, ...actions: MessageAction[]): void => show({ text, isWarning: false, actions })
 
 /** Like `say` or `warn`, for a text that can stop being true. Returns a function that takes it back. */
 export function sayRetractably(text: string, showText = say): () => void {
@@ -53,9 +56,10 @@ export function sayRetractably(text: string, showText = say): () => void {
 
 let undoableId = 0
 
-/** Like `say`, for a text that offers Undo. Returns a function that takes it back. */
-export function sayUndoable(text: string): () => void {
-  const retract = sayRetractably(text)
+/** Like `say`, for a text that offers Undo or another step of the page. Returns a function that takes it back. */
+export function sayUndoable(text: string, showText = say): () => void {
+  retractUndoable()
+  const retract = sayRetractably(text, showText)
   undoableId = shown
   return retract
 }

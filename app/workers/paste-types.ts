@@ -32,6 +32,8 @@ export type FoundFrame = Omit<FrameWithRows, 'layout'> & {
   readonly topics?: KnownTopics
   /** `v11 or v12`, if nothing else about its spec is a guess. */
   readonly openVersions?: string
+  /** Whether it may only be the text's words again, as a printed record or a JSON value is. */
+  readonly isWords?: true
   /** In a conversation: its connection's index, and how many frames of that direction and correlation id precede it. */
   readonly position?: { readonly connection: number; readonly ordinal: number }
 }
@@ -82,6 +84,9 @@ export interface InputResult {
   readonly hasSecretBytes: boolean
   /** Whether all that is masked is only not known to be harmless, so that it may be stored. */
   readonly isUnvetted?: boolean
+  /** Whether the text is more than hex, base64, numbers or a dump; and whether its part that was just pasted is. */
+  readonly hasWords?: boolean
+  readonly hasPastedWords?: boolean
 }
 
 /** What the page knows about a frame besides its bytes. */

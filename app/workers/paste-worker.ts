@@ -2,6 +2,7 @@
 import { expose, wrap, type Endpoint } from 'comlink'
 import type { InputForm, Range, SchemaSources } from '../../codec/index.ts'
 import { diagnoseFrame, holdsFrame, readBytes, readInput, readText } from './engine.ts'
+import { markWords } from './pasted-words.ts'
 import type { InputResult } from './paste-types.ts'
 import { serveInWorker } from './worker-scope.ts'
 
@@ -12,9 +13,10 @@ function createApi(page: Endpoint) {
     form: InputForm | undefined,
     schemas?: SchemaSources,
     part?: Range,
+    pasted?: Range,
   ): Promise<InputResult> {
     const step = (message: string): void => void emitStep(message)
-    if (typeof input === 'string') return readText(input, { form, part }, step, schemas)
+    if (typeof input === 'string') return markWords(input, await readText(input, { form, part }, step, schemas), pasted)
     return readInput(new Uint8Array(await input.arrayBuffer()), form, step, schemas)
   }
   return { read, readBytes, holdsFrame, diagnoseFrame }

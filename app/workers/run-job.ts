@@ -46,9 +46,16 @@ async function run<T>(job: (api: Remote<PasteApi>) => Promise<T>, { signal, onSt
 export const readInWorker = (
   input: string | Blob,
   form: InputForm | undefined,
-  options: JobOptions & { readonly schemas?: SchemaSources; readonly part?: Range | undefined },
+  options: JobOptions & {
+    readonly schemas?: SchemaSources
+    readonly part?: Range | undefined
+    readonly pasted?: Range | undefined
+  },
 ): Promise<InputResult> =>
-  loadCode(() => run((api) => api.read(input, form, options.schemas, options.part), options), 'The text parser')
+  loadCode(
+    () => run((api) => api.read(input, form, options.schemas, options.part, options.pasted), options),
+    'The text parser',
+  )
 
 /** All bytes of a text in any form. Rejects with a sentence if the text has no bytes. */
 export const bytesInWorker = (input: string, options: JobOptions): Promise<Uint8Array> =>

@@ -85,6 +85,9 @@ async function openNamedFetch(page: Page) {
 
 test('a recent document has its topic names', async ({ page }) => {
   await openNamedFetch(page)
+  const maxWait = page.locator('.tree:visible [data-path="body.MaxWaitMs"]')
+  await maxWait.click()
+  await maxWait.getByRole('textbox').fill('750')
   await page.getByRole('link', { name: 'Wirescope, front page' }).click()
   await expectStored(page, [/^Fetch v13/, /^Pasted/])
   await page.reload()

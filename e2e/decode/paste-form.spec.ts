@@ -42,7 +42,7 @@ test('what was skipped is listed with its positions', async ({ page }) => {
   await page.getByText('1 line skipped').click()
   await expect(page.getByText('a comment')).toBeVisible()
   await expect(page.getByRole('button', { name: '1:1' })).toBeVisible()
-  await expect(page.locator('.paste-skipped')).not.toContainText('the request')
+  await expect(page.locator('.paste-skipped')).toContainText('# the request')
 })
 
 test('a text without bytes says what was understood', async ({ page }) => {

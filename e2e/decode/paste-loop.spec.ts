@@ -172,7 +172,8 @@ test('an error line that replaces a frame outlives a reload', async ({ page }) =
   const line = 'org.apache.kafka.common.errors.NotLeaderOrFollowerException'
   await paste(page, FIXED)
   await box(page).fill(line)
-  await expectStored(page, [/^Pasted text, NOT_LEADER_OR_FOLLOWER/])
+  await expect(page.getByText('The text is not stored.')).toBeVisible()
+  await expectStored(page, [])
   await page.reload()
   await expect(box(page)).toHaveValue(line)
   await expect(page.locator('.error-answer h2')).toContainText('NOT_LEADER_OR_FOLLOWER')

@@ -143,8 +143,8 @@ test('a file that is opened over an edited paste leaves it stored', async ({ pag
     .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from(HELLO) })
   await expectBytes(grid(page), HELLO)
   await expectStored(page, [/^Pasted bytes/, /^Pasted bytes/])
-  await page.reload()
-  await page.goBack()
+  await page.goto('')
+  await page.getByRole('link', { name: /^Pasted bytes.*edited/ }).click()
   await expectBytes(grid(page), MENDED)
 })
 

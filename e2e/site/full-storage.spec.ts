@@ -78,6 +78,7 @@ freshTest('a document that cannot be stored says so, and how to keep it', async 
   await openApi(page, 'OffsetDelete')
   await type(page, 'request', 'body.GroupId', 'a')
   await expect(page.getByText(/^Not stored: .* To keep your edits/)).toBeInViewport()
+  await expect(page.getByRole('link', { name: 'Make room in Recent documents' })).toBeInViewport()
 })
 
 freshTest('a filter survives a reload, but does not pass to another file of the same name', async ({ page }) => {

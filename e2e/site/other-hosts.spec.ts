@@ -56,7 +56,7 @@ test('a command that claims success and copies nothing is reported as a failure'
   await expect(dialog.getByRole('textbox', { name: 'Link' })).toBeFocused()
 })
 
-test('on plain HTTP, a document is stored once across reloads, and a second tab saves a copy', async ({
+test('on plain HTTP, a document is stored once across reloads, and each of two tabs saves its own edit', async ({
   page,
   baseURL,
   context,
@@ -75,5 +75,6 @@ test('on plain HTTP, a document is stored once across reloads, and a second tab 
   await other.reload()
   await expectValue(other, 'request', 'body.GroupId', 'three')
   await type(other, 'request', 'body.GroupId', 'three!')
-  await expectStored(page, [/00057468726565/, /0006746872656521/])
+  await type(page, 'request', 'body.GroupId', 'three?')
+  await expectStored(page, [/0006746872656521/, /000674687265653f/])
 })

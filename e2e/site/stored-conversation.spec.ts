@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test'
 import { encodeFrame, incidentBytes } from '#sources'
 import { startDrop } from '../support/conversation.ts'
 import { expectStored } from '../support/stored-documents.ts'
-import { box, BROKEN, expectBytes, items, REPAIRED, paste, pastedGrid } from '../support/paste.ts'
+import { box, BROKEN, expectBytes, items, REPAIRED, paste, pastedGrid, pressPaste } from '../support/paste.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
 
 const METADATA = '00000014 0003 0001 00000007 0006 636c69656e74 00000000'
@@ -57,8 +57,9 @@ test('pasted bytes are among the recent documents, and open in another tab', asy
   await other.getByRole('link', { name: /^Pasted bytes Metadata v1 request/ }).click()
   await expectBytes(pastedGrid(other, REQUEST), METADATA)
   await editClient(other)
+  await expectStored(page, [/636c69656e7473/])
   await page.reload()
-  await expectBytes(pastedGrid(page, REQUEST), METADATA)
+  await expectBytes(pastedGrid(page, REQUEST), EDITED)
 })
 
 test('a file that is too large for a text is there again after a reload', async ({ page }) => {
@@ -122,13 +123,76 @@ test('a pasted conversation stores Read as, and its undo leaves the text and oth
   await expect(page.getByRole('tree')).toContainText('12345')
 })
 
-test('a text with a password is not stored, and the page says so', async ({ page }) => {
+/** A SaslAuthenticate request with the password `secret123`. */
+const LOGIN = '00000024 0024 0000 00000007 0006 636c69656e74 00000010 00616c69636500736563726574313233'
+
+test('a login is stored masked, the page says so, and its link leaves the address bar', async ({ page }) => {
+  await page.goto(`decode/#hex=${LOGIN.replaceAll(' ', '')}`)
+  await expect(page.getByText('Recent documents has only the bytes, with secrets masked.')).toBeVisible()
+  await expect(page).toHaveURL(/decode\/$/)
+  await expectStored(page, [/^Pasted bytes, SaslAuthenticate(?!.*73 ?65 ?63 ?72)/s])
+  await page.reload()
+  await expect(page.getByText(/^Asterisks stand in place of a password/)).toBeVisible()
+})
+
+test('Show secrets ends with its document', async ({ page }) => {
+  await paste(page, LOGIN)
+  await page.getByRole('button', { name: 'Show secrets' }).click()
+  await box(page).fill(`${LOGIN} `.replace('00000007', '00000008'))
+  await page.getByRole('button', { name: 'Show secrets' }).click()
+  await page.getByRole('button', { name: 'New', exact: true }).click()
+  await box(page).fill(LOGIN)
+  await expect(page.getByText('The text is hidden')).toBeVisible()
+})
+
+test('pasted words outlast a reload, and are stored only from Keep the text', async ({ page, context }) => {
+  const text = `KAFKA_PW=thistle\n${METADATA}`
+  await paste(page, text)
+  await editClient(page)
+  await expectStored(page, [/^Pasted bytes, Metadata(?!.*thistle).*636c69656e7473/s])
+  await page.reload()
+  await expect(box(page)).toHaveValue(/^KAFKA_PW=thistle/)
+  await expectBytes(pastedGrid(page, REQUEST), EDITED)
+  const other = await context.newPage()
+  await other.goto('')
+  await other.getByRole('link', { name: /^Pasted bytes.*client_id "clients"/ }).click()
+  await expectBytes(pastedGrid(other, REQUEST), EDITED)
+  await expect(box(other)).toHaveValue(/^[\da-f ]+$/)
+  await page.getByRole('button', { name: 'Keep the text' }).click()
+  await expectStored(page, [/thistle/])
+})
+
+test('a paste over an edited one leaves that among the recent documents, and Undo returns to it', async ({ page }) => {
   await paste(page, METADATA)
-  await expectStored(page, [/^Pasted bytes/])
-  // A SaslAuthenticate request with a user and a password.
-  await paste(page, '00000024 0024 0000 00000007 0006 636c69656e74 00000010 00616c69636500736563726574313233')
-  await expect(page.getByText('Not added to recent documents')).toBeVisible()
-  await expectStored(page, [/^Pasted bytes, Metadata/])
+  await editClient(page)
+  await box(page).selectText()
+  await pressPaste(page, REPAIRED)
+  await expectStored(page, [/^Pasted bytes, ApiVersions/, /^Pasted bytes, Metadata.*636c69656e7473/s])
+  await page.keyboard.press('ControlOrMeta+z')
+  await expectBytes(pastedGrid(page, REQUEST), EDITED)
+  await expectStored(page, [/^Pasted bytes, Metadata.*636c69656e7473/s])
+})
+
+test('of text files, only the frames are stored', async ({ page }) => {
+  await page.goto('decode/')
+  const buffer = Buffer.from(`KAFKA_PW=thistle\n${METADATA}\n`)
+  await page
+    .locator('.paste-foot input')
+    .setInputFiles(['a.txt', 'b.txt'].map((name) => ({ name, mimeType: 'text/plain', buffer })))
+  await expect(page.getByText('Recent documents has only the bytes.')).toBeVisible()
+  await expectStored(page, [/^a\.txt(?!.*thistle).*636c69656e74/s])
+  await page.getByRole('button', { name: 'Keep the text' }).click()
+  await expectStored(page, [/thistle/])
+})
+
+test('in another tab, the URL of a capture offers its stored file, and keeps the filter', async ({ page, context }) => {
+  await page.goto('')
+  await startDrop(page, 'mine.pcap', Buffer.from(incidentBytes('certificate-expired')))
+  await expectStored(page, [/^mine\.pcap/])
+  const other = await context.newPage()
+  await other.goto('./?capture=mine.pcap&filter=Fetch')
+  await other.getByRole('link', { name: /^mine\.pcap/ }).click()
+  await expect(other.getByRole('searchbox', { name: 'Filter exchanges' })).toHaveValue('Fetch')
 })
 
 freshTest.describe(() => {

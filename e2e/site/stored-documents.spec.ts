@@ -203,7 +203,7 @@ async function duplicate(page: Page): Promise<Page> {
   return other
 }
 
-test('a duplicated tab keeps its bytes through a reload while the first one is edited further', async ({ page }) => {
+test('after a reload, a duplicated tab shows the newest edit, and continues it', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   await editGroup(page, 'shop')
   await expect(page).toHaveURL(/#1\./)
@@ -213,15 +213,13 @@ test('a duplicated tab keeps its bytes through a reload while the first one is e
   await editGroup(page, 'shops')
   await expectStored(page, [/73686f7073/])
   await other.reload()
-  await expectHex(other, 'request', SHOP)
-  // The URL's bytes are shown before the storage is read, so only a stored edit proves that they have stayed.
-  await other.waitForLoadState('networkidle')
-  await row(other, 'request', 'header.correlationId').click()
-  await row(other, 'request', 'header.correlationId').getByRole('textbox').fill('9')
-  await expectStored(page, [/73686f7000/, /73686f7073/])
+  await expectHex(other, 'request', SHOPS)
+  await expect(other.getByRole('button', { name: 'Undo' })).toBeDisabled()
+  await editGroup(other, 's')
+  await expectStored(page, [/00017300/])
 })
 
-test('a duplicated tab does not write over the document of the first one', async ({ page }) => {
+test('two tabs that edit one document leave two', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   await editGroup(page, 'shop')
   await expect(page).toHaveURL(/#1\./)
@@ -230,14 +228,14 @@ test('a duplicated tab does not write over the document of the first one', async
   const other = await duplicate(page)
   await expectHex(other, 'request', SHOP)
   await editGroup(other, 'shops')
-  await expectStored(page, [/73686f7000/, /73686f7073/])
-
-  await page.reload()
-  await expectHex(page, 'request', SHOP)
-  await other.reload()
-  await expectHex(other, 'request', SHOPS)
+  await expectStored(page, [/73686f7073/])
   await editGroup(page, 's')
   await expectStored(page, [/00017300/, /73686f7073/])
+
+  await page.reload()
+  await expectHex(page, 'request', request('1b', '000173'))
+  await other.reload()
+  await expectHex(other, 'request', SHOPS)
 })
 
 test('recent documents open again in any tab, and are removed one by one or all at once', async ({ page, context }) => {
@@ -248,8 +246,8 @@ test('recent documents open again in any tab, and are removed one by one or all 
   await editGroup(page, 'shop')
   await goHome(page)
   await expect(recent(page).getByRole('listitem')).toHaveText([
-    /^Heartbeat v\d+request edited\d+ bytes storedjust now$/,
-    /^OffsetDelete v0request edited34 bytes/,
+    /^Heartbeat v\d+request edited\d+ bytes storedjust nowGroupId "shop"$/,
+    /^OffsetDelete v0request edited\d+ bytes/,
   ])
 
   const other = await context.newPage()
@@ -265,18 +263,44 @@ test('recent documents open again in any tab, and are removed one by one or all 
   await recent(page).getByRole('button', { name: 'Remove all' }).click()
   await expect(recent(page)).toHaveCount(0)
   await expectStored(page, [])
+  const undo = page.getByRole('button', { name: 'Undo' })
+  await expect(undo).toBeFocused()
+  await undo.click()
+  await expect(recent(page).getByRole('link')).toHaveText([/^Heartbeat/])
+  await undo.click()
+  await expect(recent(page).getByRole('link')).toHaveText([/^Heartbeat/, /^OffsetDelete/])
+  await recent(page).getByRole('button', { name: 'Remove all' }).click()
+  await expectStored(page, [])
   await page.reload()
   await expect(page.getByRole('heading', { name: 'Learn how Kafka works' })).toBeVisible()
   await expect(recent(page)).toHaveCount(0)
 })
 
-test('a frame with a password is not stored, and the page says so', async ({ page }) => {
+test('a frame with a password is stored masked, and the page says so', async ({ page }) => {
   await openApi(page, 'SaslAuthenticate')
   await type(page, 'request', 'body.AuthBytes', 'hunter2')
-  await expect(page.getByText('Not added to recent documents: it holds a password')).toBeVisible()
-  await openApi(page, 'OffsetDelete')
-  await editGroup(page, 'shop')
-  await expectStored(page, [/^OffsetDelete/])
+  await expect(page.getByText('Stored with its password or token masked.')).toBeVisible()
+  await expectStored(page, [/^SaslAuthenticate(?!.*68756e74).*(?:2a){7}/])
+  await page.reload()
+  await expect(page.getByText(/^Asterisks stand in place of a password.*Type it again/)).toBeVisible()
+  await page.getByRole('button', { name: 'Share' }).click()
+  await expect(page.getByRole('dialog')).toContainText('Asterisks stand in place of a password')
+})
+
+test('an edit in Compare is listed, and opens in another tab', async ({ page, context }) => {
+  await page.goto('compare/')
+  await page.getByRole('textbox', { name: 'Input A' }).fill(SMALLEST)
+  await page.getByRole('textbox', { name: 'Input B' }).fill(SHOP)
+  await page.locator('.aligned-row', { hasText: 'GroupId' }).getByText('shop').click()
+  await page.keyboard.press('End')
+  await page.keyboard.type('s')
+  await expectStored(page, [/^Comparison, OffsetDelete v0 request, B edited.*73686f7073/])
+  const other = await context.newPage()
+  await other.goto('')
+  await recent(other)
+    .getByRole('link', { name: /GroupId "shops"/ })
+    .click()
+  await expect(other.locator('.aligned-row', { hasText: 'GroupId' })).toContainText('shops')
 })
 
 for (const [how, deny] of [
@@ -338,14 +362,15 @@ test('Values: error survives a reload, also beside an edited request, and follow
     .getByRole('menuitem', { name: /^Error/ })
     .or(page.getByRole('menuitemradio', { name: /^Error/ }))
     .click()
-  await expectStored(page, [/^Heartbeat v4, response edited/])
+  await expect(page).toHaveURL(/#1\./)
   await page.reload()
   await expect(values).toHaveAccessibleName('Values: error')
   await page.getByRole('button', { name: 'Previous version' }).click()
-  await expectStored(page, [/^Heartbeat v3, response edited/])
+  await expect(page).toHaveURL(/v=3/)
+  await expectStored(page, [])
   await showSide(page, 'request')
   await editGroup(page, 'mine')
-  await expectStored(page, [/^Heartbeat v3, request and response edited/])
+  await expectStored(page, [/^Heartbeat v3, request edited/])
   await page.reload()
   await expect(values).toHaveAccessibleName('Values: error edited')
 })

@@ -1,7 +1,7 @@
 /** Reads the documents that the site stores in IndexedDB. */
 import { expect, type Page } from '@playwright/test'
 
-/** Each stored document as one line: its title and description, then all bytes and strings of its content. */
+/** Each listed document as one line: its title and description, then all bytes and strings of its content. */
 async function readStoredDocuments(page: Page): Promise<string[]> {
   return page.evaluate(async () => {
     const awaitResult = <T>(request: IDBRequest<T>): Promise<T> =>
@@ -22,7 +22,13 @@ async function readStoredDocuments(page: Page): Promise<string[]> {
       // A database without stores is still being created by another page.
       if (database.objectStoreNames.length > 0) {
         const infos = database.transaction('documents').objectStore('documents')
-        for (const info of (await awaitResult(infos.getAll())) as { id: string; title: string; about: string }[]) {
+        const all = (await awaitResult(infos.getAll())) as {
+          id: string
+          title: string
+          about: string
+          isUnlisted?: boolean
+        }[]
+        for (const info of all.filter(({ isUnlisted }) => !isUnlisted)) {
           const contents = database.transaction('contents').objectStore('contents')
           lines.push(`${info.title}, ${info.about}: ${await textOf(await awaitResult(contents.get(info.id)))}`)
         }

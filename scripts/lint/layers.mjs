@@ -130,6 +130,7 @@ const APP_LAYERS = [
   'main.tsx',
   'render-page.tsx',
   'testing',
+  'tests',
 ]
 
 /** The folders of `cli/` and the files at its top, from the lowest layer up. */

@@ -6,7 +6,7 @@ import type { MenuItem } from '../../ui/menu-content.tsx'
 import { say } from '../../ui/messages.ts'
 import { completeFrame, isOpenable, isWholeFrame, type WholeFrame } from '../share/open-exchange.ts'
 import { COMPARE_HREF, navigate } from '../../routing/router.ts'
-import { convertFrame, warnUnconverted } from './convert-frame.ts'
+import { convertFrame, nameSides, refuseStep } from './convert-frame.ts'
 
 /**
  * The frame that the user has marked. It outlives pages, so that frames of different captures or pastes can be
@@ -25,7 +25,7 @@ export function compareVersions(frame: WholeFrame, partner?: DocumentSource): vo
   const otherResponse = response && convertFrame(response, otherVersion, otherRequest?.bytes)
   const [other, otherPartner = whole] =
     frame === request ? [otherRequest, otherResponse] : [otherResponse, otherRequest]
-  if (!other) return warnUnconverted(frame, otherVersion)
+  if (!other) return refuseStep(nameSides([frame.spec.side]), otherVersion)
   const inOrder = <T,>(own: T, converted: T): [T, T] => (isFirst ? [own, converted] : [converted, own])
   const [a, b] = inOrder(frame, other)
   navigate(COMPARE_HREF, { a, b, otherSide: whole && otherPartner ? inOrder(whole, otherPartner) : [] })

@@ -1,76 +1,99 @@
-/** A compared frame in another version. As in the editor, what a version cannot carry is set aside. */
-import { changeVersion, getApi, sameBytes, type VersionStep } from '../../../codec/index.ts'
+/** A frame of the editor or of Compare in another version. What a version cannot carry waits in the frame's steps. */
+import {
+  changeVersion,
+  decodeFrame,
+  getApi,
+  isUnedited,
+  loadCodecsIn,
+  sameBytes,
+  type Side,
+  type VersionStep,
+} from '../../../codec/index.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
 import { FILLINGS, frameOf } from '../../document/examples.ts'
-import { warn } from '../../ui/messages.ts'
+import { type DocumentSource, hidesValues, markEdited } from '../../document/source.ts'
+import { loadCode } from '../../ui/load-code.ts'
+import { sayUndoable, warn } from '../../ui/messages.ts'
 import type { WholeFrame } from '../share/open-exchange.ts'
 
 /** Makes a ready-made frame anew at a version; undefined if it cannot. */
 export type Remake = (version: number) => Uint8Array | undefined
 
-/** What is known about frames, by their bytes, which pass between pages and through undo. */
-const stepsByBytes = new WeakMap<Uint8Array, readonly VersionStep[]>()
 const remakes = new WeakMap<Uint8Array, Remake>()
-
-/** The version steps that led to these bytes, before any edits. */
-export const stepsOf = (bytes: Uint8Array): readonly VersionStep[] => stepsByBytes.get(bytes) ?? []
-
-const noteSteps = (bytes: Uint8Array, steps: readonly VersionStep[]): void => void stepsByBytes.set(bytes, steps)
-
-const editorSteps = new WeakSet<VersionStep>()
-
-export function noteEditorSteps(bytes: Uint8Array, steps: readonly VersionStep[]): void {
-  noteSteps(bytes, steps)
-  for (const step of steps) editorSteps.add(step)
-}
-
-/** The editor has told what such a step lost. */
-export const isEditorStep = (step: VersionStep): boolean => editorSteps.has(step)
-
-/** Lets a frame that is new to the page owe nothing to the one that it replaces. */
-export const noteNewFrame = (bytes: Uint8Array): void => noteSteps(bytes, stepsOf(bytes))
-
-/** Keeps what was set aside through an edit. */
-export function noteEdit(before: Uint8Array, after: Uint8Array): void {
-  if (!stepsByBytes.has(after)) stepsByBytes.set(after, stepsOf(before))
-}
 
 export const noteRemake = (bytes: Uint8Array, remake: Remake): void => void remakes.set(bytes, remake)
 
-function findRemake({ bytes, spec: { apiKey, side, version } }: WholeFrame): Remake | undefined {
+/** The results of the steps whose losses the editor has told. */
+export const toldSteps = new WeakSet<VersionStep['to']>()
+
+function findRemake({ bytes, steps, spec: { apiKey, side, version } }: WholeFrame): Remake | undefined {
   const api = getApi(apiKey)!
   // A frame that a step gave can equal a filling by chance.
-  const fillings = stepsOf(bytes).length === 0 ? FILLINGS : []
-  const filling = fillings.find((one) => sameBytes(frameOf(one, api, side, version), bytes))
+  const filling = (steps ? [] : FILLINGS).find((one) => sameBytes(frameOf(one, api, side, version), bytes))
   return remakes.get(bytes) ?? (filling && ((at) => frameOf(filling, api, side, at)))
 }
 
 /** Undefined if the frame is broken. A response repeats `request`, which has the new version. */
-export function convertFrame(frame: WholeFrame, version: number, request?: Uint8Array): WholeFrame | undefined {
-  const { bytes, spec, formats } = frame
+export function convertValues(frame: WholeFrame, version: number, request?: Uint8Array): WholeFrame | undefined {
+  const { bytes, spec, formats, maskedLengths } = frame
   const { format, side, apiKey } = spec
-  const withBytes = (own: Uint8Array): WholeFrame => ({ bytes: own, spec: { format, side, apiKey, version }, formats })
-  if (version === spec.version) return frame
-  const remake = findRemake(frame)
-  const remade = remake?.(version)
-  if (remake && remade) {
-    noteRemake(remade, remake)
-    return withBytes(remade)
-  }
-  const steps = stepsOf(bytes)
-  // An edit of the header can have changed the version.
-  const previous = steps.at(-1)?.to.version === spec.version ? { steps } : undefined
-  const change = changeVersion(
-    { bytes, version: spec.version },
-    { api: getApi(apiKey)!, side, fallback: { bytes, version }, previous, request },
-  )
-  if (change.failed) return undefined
-  // Copies, because the way can lead back to a step of the editor, whose loss must then be told here.
-  noteSteps(
-    change.bytes,
-    change.steps.map((step) => ({ ...step })),
-  )
-  return withBytes(change.bytes)
+  const options = { api: getApi(apiKey)!, side, version, steps: frame.steps, request }
+  const change = changeVersion({ bytes, version: spec.version }, options)
+  if (!change) return undefined
+  // Copies, because the way can lead back to a step of the editor, whose loss must then be told again.
+  const steps = change.steps.length > 0 ? change.steps.map((step) => ({ ...step, to: { ...step.to } })) : undefined
+  const next = { bytes: change.bytes, spec: { format, side, apiKey, version }, formats, steps, maskedLengths }
+  if (!isOnlyStepped(frame)) return { ...next, unedited: markEdited(frame, next).unedited }
+  // Values that are hidden exist nowhere else on the page, so they count as an edit while they are.
+  const from = hidesValues(next) ? steps!.at(-1)!.from : undefined
+  return { ...next, unedited: from && { bytes: from.bytes, spec: { ...next.spec, version: from.version } } }
 }
 
-export const warnUnconverted = ({ spec }: WholeFrame, version: number): void =>
-  warn(`This ${spec.side} cannot be converted to v${version}. Fix its errors first.`)
+function isOnlyStepped({ bytes, unedited, steps }: DocumentSource): boolean {
+  const last = steps?.at(-1)
+  return !unedited || (last !== undefined && isUnedited(last, bytes) && sameBytes(last.from.bytes, unedited.bytes))
+}
+
+/** The same, but a ready-made frame is made anew. */
+export function convertFrame(frame: WholeFrame, version: number, request?: Uint8Array): WholeFrame | undefined {
+  const { format, side, apiKey } = frame.spec
+  if (version === frame.spec.version) return frame
+  const remake = findRemake(frame)
+  const bytes = remake?.(version)
+  if (!remake || !bytes) return convertValues(frame, version, request)
+  noteRemake(bytes, remake)
+  return { bytes, spec: { format, side, apiKey, version }, formats: frame.formats }
+}
+
+/**
+ * Loads the codecs that the next version step needs for the records that were set aside. The shown frame may not use them.
+ * If the user gives up on a download, that step's notice says that the records keep their format.
+ */
+export async function loadSetAsideCodecs({ steps = [], spec: { side, apiKey } }: DocumentSource): Promise<void> {
+  for (const { from } of steps) {
+    const layout = decodeFrame(from.bytes, { side: side!, apiKey, version: from.version })
+    await loadCode(() => loadCodecsIn(layout), 'The compression codec').catch(() => undefined)
+  }
+}
+
+interface ExampleOffer {
+  readonly run: () => void
+  /** The refusal lasts until one of them changes. */
+  readonly documents: readonly ByteDocument[]
+}
+
+/** Says that a step was refused. `subject` is such as `The request`. */
+export function refuseStep(subject: string, version: number, example?: ExampleOffer): void {
+  const text = `${subject} cannot be converted to v${version}. Fix the errors first.`
+  const actions = example ? [{ label: `Use the v${version} example`, run: example.run }] : []
+  const retract = sayUndoable(text, () => warn(text, { actions }))
+  const stops = (example?.documents ?? []).map(({ store }) =>
+    store.subscribe((now, before) => {
+      if (now.bytes === before.bytes) return
+      retract()
+      for (const stop of stops) stop()
+    }),
+  )
+}
+
+export const nameSides = (sides: readonly Side[]): string => `The ${sides.join(' and the ')}`

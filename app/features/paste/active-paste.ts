@@ -21,8 +21,9 @@ export function activate(paste: Paste): void {
 
 /** Starts reading the first input of a paste, which cannot be undone. */
 export function startPaste(input: string | File, paste = new Paste(), isTyped = false): Paste {
-  paste.change({ input, pasted: 'all', isEdited: isTyped })
+  paste.change({ input, pasted: 'all', isEdited: isTyped, foreign: isTyped ? undefined : 'all' })
   paste.history.clear()
+  if (isTyped) paste.reveal(paste.state.text)
   activate(paste)
   return paste
 }

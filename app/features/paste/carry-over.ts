@@ -1,6 +1,7 @@
 /** When the text of a paste changes, its frames keep their documents where they can. */
 import { sameBytes, sameSpec } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
+import { markEdited } from '../../document/source.ts'
 import type { FoundFrame, KnownTopics } from '../../workers/paste-types.ts'
 import { followHeader, inferAgain } from './chosen-spec.ts'
 import type { FrameDocuments } from './frame-documents.ts'
@@ -11,21 +12,28 @@ interface NextText {
   readonly frames: readonly FoundFrame[]
   /** Whether it was pasted in place of the other, whose edits then do not apply to it. */
   readonly isNew: boolean
+  /** Whether keystrokes have made it, which edit the frames that are written in it. */
+  readonly isTyped: boolean
 }
 
-/**
- * Gives unchanged frames their documents, and retyped ones the choices that were made for them. Returns a document
- * whose edits are lost, if there is one.
- */
+interface Losses {
+  /** A document whose edits were not in the text either. */
+  readonly discarded: ByteDocument | undefined
+  /** Whether any edited frame is gone. */
+  readonly hasEdits: boolean
+}
+
+/** Gives unchanged frames their documents, and retyped ones the choices that were made for them. */
 export function carryOver(
   documents: FrameDocuments,
   before: ReadText,
-  { frames: after, isNew }: NextText,
-): ByteDocument | undefined {
+  { frames: after, isNew, isTyped }: NextText,
+): Losses {
+  let hasEdits = false
   const lost = before.found?.frames.filter((frame, index) => {
     const document = documents.find(frame)
     if (!document || after.some((other) => documents.find(other) === document)) return false
-    const { bytes, spec } = document.store.getState()
+    const { bytes, spec, unedited, maskedLengths } = document.store.getState()
     const retyped = after[index]
     const candidates = [...(retyped ? [retyped] : []), ...after].filter((other) => !documents.find(other))
     const isInText = bytes === frame.bytes || isEditedInText(before, frame)
@@ -38,14 +46,17 @@ export function carryOver(
     const isAsDetected = sameSpec(spec, frame.spec) || sameSpec(spec, followHeader(frame, bytes))
     const isChosen = 'chosen' in spec || !isAsDetected
     if (same) documents.share(frame, same)
-    else if (retyped && !documents.find(retyped) && isChosen && isRetyped(bytes, retyped.bytes)) {
+    else if (retyped && !documents.find(retyped) && isRetyped(bytes, retyped.bytes)) {
       const next = documents.of(retyped)
-      next.restore({ ...next.source(), spec: followHeader({ bytes, spec }, retyped.bytes) })
-      void inferAgain(next, retyped)
+      const own = isChosen ? followHeader({ bytes, spec }, retyped.bytes) : retyped.spec
+      const { unedited: start } = markEdited(document.source(), next.source())
+      next.restore({ ...next.source(), spec: own, ...(!isNew && { unedited: start, maskedLengths }) })
+      if (isChosen) void inferAgain(next, retyped)
     }
+    hasEdits ||= !same && unedited !== undefined && !(isInText && isTyped)
     return !same && !isInText && !(retyped && sameBytes(bytes, documents.bytesOf(retyped)))
   })
-  return lost?.[0] && documents.find(lost[0])
+  return { discarded: lost?.[0] && documents.find(lost[0]), hasEdits }
 }
 
 const NO_TOPICS: KnownTopics = { names: new Map(), partitionCounts: new Map() }

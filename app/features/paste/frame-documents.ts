@@ -10,7 +10,7 @@ import {
 } from '../../../codec/index.ts'
 import { type ByteDocument, createByteDocument, type DocumentState } from '../../document/byte-document.ts'
 import type { UndoHistory } from '../../document/history.ts'
-import { documentSecrecy, mayBeStored } from '../../document/secret-content.ts'
+import { documentSecrecy } from '../../document/secret-content.ts'
 import { formatsOf } from '../../document/source.ts'
 import type { FoundFrame, InputResult } from '../../workers/paste-types.ts'
 import { followHeader } from './chosen-spec.ts'
@@ -24,6 +24,7 @@ export class FrameDocuments {
   constructor(
     private readonly history?: UndoHistory,
     private readonly onEdit?: (document: ByteDocument) => void,
+    private readonly beginDocument?: () => void,
   ) {}
 
   /** The document of a frame; undefined if the frame has not been shown yet. */
@@ -38,7 +39,7 @@ export class FrameDocuments {
     const { bytes, spec, topics, printed } = frame
     const made = createByteDocument(
       { id: `frame-${String(++lastId)}`, bytes, spec, formats: formatsOf(frame), topics, printed },
-      { history, specAfter: followHeader },
+      { history, specAfter: followHeader, beginDocument: this.beginDocument },
     )
     this.#documents.set(frame, made)
     made.store.subscribe((now, before) => {
@@ -87,10 +88,9 @@ export class FrameDocuments {
     return strongestOf([ofText, ...this.#listStates(found).map(documentSecrecy)])
   }
 
-  /** The worker has judged the compressed batches of the frames, but not those of their edits. */
-  mayBeStored(found: InputResult | null): boolean {
-    const edited = found?.frames.filter(this.isEdited) ?? []
-    return this.secrecyOf(found) !== 'secret' && this.#listStates({ frames: edited }).every(mayBeStored)
+  /** An edit can give a value of the text the name of a secret. */
+  hasSecretEdits(found: InputResult): boolean {
+    return this.#listStates(found).some((state) => documentSecrecy(state) === 'secret')
   }
 
   #listStates({ frames }: Pick<InputResult, 'frames'>): DocumentState[] {

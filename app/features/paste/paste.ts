@@ -5,14 +5,15 @@
  *     change() -> history.record -> #read(), in the worker -> #publish(): carry the documents over, set the state
  *     undo, redo, a link, the storage -> restore() ---------------^
  *
- * A step of the text restores the frames that were found in it, and with them the documents of the earlier steps.
+ * A step of the text restores the frames that were found in it, and with them the documents of the earlier steps. A
+ * change that would cost the stored document an edit, or its words, begins a new one.
  */
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { InputForm, Range } from '../../../codec/index.ts'
-import type { SaveResult } from '../../document/autosave.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
+import type { DocumentToken } from '../../document/document-token.ts'
 import { createHistory, type UndoHistory } from '../../document/history.ts'
 import { schemaStore } from '../../document/schema-store.ts'
 import type { FoundFrame, InputResult, PasteItem } from '../../workers/paste-types.ts'
@@ -27,8 +28,9 @@ import {
   type PasteSelection,
   selectionOf,
 } from './paste-items.ts'
+import { type Keeping, mayKeepText } from './keeping.ts'
+import { applyChange, judgeWords, type PasteChange } from './paste-change.ts'
 import { type ShownText, writeEdits } from './shown-text.ts'
-import { moveRanges } from './text-change.ts'
 
 /** How long a long text must stay unchanged before it is read. A short one is read after each keystroke. */
 const DEBOUNCE_MS = 250
@@ -50,6 +52,12 @@ export interface Pasted extends PasteSelection {
   readonly isNew: boolean
   /** Whether the input has changes by the user, and so exists nowhere else. The frames' documents can have more. */
   readonly isEdited: boolean
+  readonly document: DocumentToken
+  readonly keeping: Keeping
+  /** What was pasted or dropped into the text. Reading it shows whether it has words. */
+  readonly unjudged: Range | 'all' | null
+  /** Whether only keystrokes have changed the text since something was last found in it. */
+  readonly isRetyped: boolean
   readonly status: 'empty' | 'reading' | 'read' | 'stopped' | 'failed'
   /** Why reading failed, as a sentence. */
   readonly failure: string
@@ -68,22 +76,13 @@ export interface PasteState extends Pasted {
   readonly pastedFrames: number
   /** The last edited frame that a change of the text has removed, until that is undone. */
   readonly discarded: ByteDocument | undefined
+  /** The text that the box shows although it has a secret. */
+  readonly revealed?: string | undefined
   /** Grows with each edit of a frame. */
   readonly revision: number
 }
 
-/** What is left out stays. Texts and ranges are those of the box, which has the frames' edits. */
-export interface PasteChange extends Partial<Pick<Pasted, 'form' | 'part'>> {
-  readonly input?: string | File
-  /** What was pasted of the input. Its most important item is selected, and the chosen form and part are dropped. */
-  readonly pasted?: Range | 'all' | undefined
-  /** Keystrokes without a pause are one undo step. */
-  readonly isKeystroke?: boolean
-  /** For an input in place of all the text: whether the user has made it. */
-  readonly isEdited?: boolean
-}
-
-const EMPTY: Pasted = {
+const EMPTY: Omit<Pasted, 'document'> = {
   text: '',
   file: null,
   form: null,
@@ -91,6 +90,9 @@ const EMPTY: Pasted = {
   part: null,
   isNew: false,
   isEdited: false,
+  keeping: 'typed',
+  unjudged: null,
+  isRetyped: true,
   status: 'empty',
   failure: '',
   found: null,
@@ -98,15 +100,30 @@ const EMPTY: Pasted = {
   selectedError: null,
 }
 
-const NO_LAST_CHANGE = { lastRead: null, isTyped: false, pastedFrames: 0, discarded: undefined }
+const NO_LAST_CHANGE = { lastRead: null, isTyped: false, pastedFrames: 0, discarded: undefined, revealed: undefined }
 
-function toPasted(state: Pasted): Pasted {
-  const { text, file, form, linkedForm, part, isNew, isEdited, status, failure, found, selected, selectedError } = state
-  return { text, file, form, linkedForm, part, isNew, isEdited, status, failure, found, selected, selectedError }
+function toPasted(state: PasteState): Pasted {
+  const {
+    step: _,
+    revision: _r,
+    lastRead: _l,
+    isTyped: _t,
+    pastedFrames: _p,
+    discarded: _d,
+    revealed: _v,
+    ...pasted
+  } = state
+  return pasted
 }
 
 export class Paste {
-  readonly #store = createStore<PasteState>()(() => ({ ...EMPTY, ...NO_LAST_CHANGE, step: '', revision: 0 }))
+  readonly #store = createStore<PasteState>()(() => ({
+    ...EMPTY,
+    ...NO_LAST_CHANGE,
+    document: {},
+    step: '',
+    revision: 0,
+  }))
   readonly #steps = createHistory()
   /** Without `setState`: only the methods write. */
   readonly store: Omit<StoreApi<PasteState>, 'setState'> = this.#store
@@ -115,9 +132,14 @@ export class Paste {
     undo: () => this.#takeStep(this.#steps.undo),
     redo: () => this.#takeStep(this.#steps.redo),
   }
-  readonly documents = new FrameDocuments(this.history, (document) => this.#onEdit(document))
-  /** The result of the last write to the storage. The page that stores the paste sets it. */
-  readonly saved = createStore<SaveResult | undefined>()(() => undefined)
+  readonly documents = new FrameDocuments(
+    this.history,
+    (document) => this.#onEdit(document),
+    () => {
+      const { document } = this.history.record(this, this.source())
+      this.#store.setState({ document: { previous: document } })
+    },
+  )
   readonly #shownTexts = new WeakMap<InputResult, { readonly revision: number; readonly shown: ShownText }>()
   #timer: ReturnType<typeof setTimeout> | undefined
   /** A brief read is not aborted by a keystroke, because it ends sooner than a new worker would start. */
@@ -146,11 +168,14 @@ export class Paste {
   change(change: PasteChange): void {
     const { input, pasted, isKeystroke = false } = change
     this.history.record(this, this.source(), isKeystroke ? 'typed' : undefined)
-    const next = applyChange(this.state, this.showText(), change)
-    const isEmpty = next.file === null && next.text.trim() === ''
+    const changed = applyChange(this.state, this.showText(), change)
+    const isEmpty = changed.file === null && changed.text.trim() === ''
+    const replaces = pasted === 'all' || (isEmpty && input !== undefined && !isKeystroke)
+    const { document } = this.state
+    const next = { ...changed, document: replaces && this.hasEdits() ? { previous: document } : document }
     // A frame from another page has no text to read again.
     if (isEmpty && input === undefined) return this.#store.setState({ form: next.form })
-    if (isEmpty) return this.restore({ text: next.text })
+    if (isEmpty) return this.restore({ text: next.text, document: next.document })
     const isTextEdit = typeof input === 'string' && pasted === undefined
     if (isTextEdit && this.#running?.isBrief) return this.#store.setState({ ...next, isNew: this.state.isNew })
     const choosesPart = input === undefined && change.part !== undefined
@@ -167,6 +192,24 @@ export class Paste {
     return isEdited || found?.frames.some(this.documents.isEdited) === true
   }
 
+  reveal(revealed: string | undefined): void {
+    this.#store.setState({ revealed })
+  }
+
+  /** Lets the text be stored, until more words are pasted into it. */
+  keepText(): void {
+    const { found, lastRead } = this.state
+    const keeping = found && mayKeepText('typed', found) ? 'typed' : 'approved'
+    this.#store.setState({ keeping, lastRead: lastRead && { ...lastRead, keeping } })
+  }
+
+  /** Shows a stored paste in place of this one, with no undo steps. */
+  load(stored: Partial<Pasted>): void {
+    this.history.clear()
+    this.#store.setState(NO_LAST_CHANGE)
+    this.restore(stored)
+  }
+
   source(): Pasted {
     return toPasted(this.state)
   }
@@ -176,7 +219,7 @@ export class Paste {
    * `onRead` gets its frames before the page can draw them.
    */
   restore(earlier: Partial<Pasted>, onRead?: (frames: readonly FoundFrame[]) => void): void {
-    const pasted = { ...EMPTY, ...earlier }
+    const pasted = { ...EMPTY, document: this.state.document, ...earlier }
     this.#halt()
     this.#counts = countFound(pasted.found)
     this.#pasted = undefined
@@ -241,7 +284,7 @@ export class Paste {
 
   #read(onRead?: (frames: readonly FoundFrame[]) => void): void {
     this.#halt()
-    const { text, file, form, linkedForm, part } = this.state
+    const { text, file, form, linkedForm, part, unjudged } = this.state
     const stop = new AbortController()
     const finish = (found: InputResult): void => {
       if (stop.signal.aborted) return
@@ -259,6 +302,7 @@ export class Paste {
     const done = readInWorker(file ?? text, form ?? linkedForm ?? undefined, {
       signal: stop.signal,
       part: part ?? undefined,
+      pasted: unjudged === 'all' ? undefined : (unjudged ?? undefined),
       schemas: schemaStore.getState().sources,
       onStep: (step) => this.#store.setState({ step }),
     })
@@ -274,18 +318,28 @@ export class Paste {
     const next = findMostImportant(added.length > 0 || this.#counts === countFound(found) ? added : items)
     if (items.length > 0) this.#counts = countFound(found)
     this.#pasted = undefined
-    const pasted: Pasted = { ...this.source(), status: 'read', found, ...(next && selectionOf(next, frames)) }
+    const pasted: Pasted = {
+      ...this.source(),
+      status: 'read',
+      found,
+      ...(next && selectionOf(next, frames)),
+      ...judgeWords(this.state, found),
+    }
     this.#publish(pasted, countMessages({ frames, items: added }))
   }
 
   /** Sets the state. Frames that replace those on screen get their documents first. */
-  #publish(now: Pasted, pastedFrames = 0): void {
+  #publish(read: Pasted, pastedFrames = 0): void {
+    let now = read
     const { lastRead, discarded } = this.state
     const { frames = [], items = [] } = now.found ?? {}
     const hasOtherItems = now.status === 'read' && items.length > 0 && now.found !== lastRead?.found
     const isCleared = now.status === 'empty' && lastRead !== null
     if (!hasOtherItems && !isCleared) return this.#store.setState({ ...now, pastedFrames })
-    const lost = (lastRead && carryOver(this.documents, lastRead, { frames, isNew: now.isNew })) ?? discarded
+    const losses = lastRead && carryOver(this.documents, lastRead, { frames, isNew: now.isNew, isTyped: now.isRetyped })
+    const lost = losses?.discarded ?? discarded
+    const isReplaced = losses?.hasEdits === true && now.document === lastRead?.document
+    now = { ...now, isRetyped: true, document: isReplaced ? { previous: now.document } : now.document }
     for (const frame of frames) updateTopics(this.documents.find(frame), frame.topics)
     const isBack = frames.some((frame) => this.documents.find(frame) === lost)
     this.#store.setState({
@@ -311,23 +365,6 @@ export class Paste {
     const selected = frames.findIndex((frame) => this.documents.find(frame) === edited)
     this.#store.setState({ revision: revision + 1, ...(selected >= 0 && { selected, selectedError: null }) })
   }
-}
-
-/** The input after a change. */
-function applyChange(before: Pasted, inBox: ShownText, change: PasteChange) {
-  const { input = before.file ?? inBox.text, pasted } = change
-  const [text, file] = typeof input === 'string' ? [input, null] : ['', input]
-  const [moved] = moveRanges(before.part && !pasted ? [inBox.move(before.part)] : [], inBox.text, text)
-  const { form = pasted ? null : before.form, part = moved && moved.end > moved.start ? moved : null } = change
-  const linkedForm = change.input === undefined ? before.linkedForm : null
-  return { text, file, form, linkedForm, part, isNew: pasted === 'all', isEdited: hasOwnText(before, text, change) }
-}
-
-/** Whether the next text has more than pastes that follow each other. The box writes the frames' edits into it. */
-function hasOwnText(before: Pasted, text: string, { pasted, isEdited = false }: PasteChange): boolean {
-  if (pasted === 'all') return isEdited
-  const rest = pasted ? text.slice(0, pasted.start) + text.slice(pasted.end) : text
-  return before.isEdited || rest !== before.text
 }
 
 const Context = createContext<Paste | undefined>(undefined)

@@ -213,8 +213,11 @@ interface SkippedProps {
   readonly move: (range: Range) => Range
 }
 
-export function Skipped({ found: { parsed, skippedLines = 0 }, move }: SkippedProps) {
-  const secretsShown = useView((view) => view.secretsShown)
+export function Skipped({ found, move }: SkippedProps) {
+  const { parsed, skippedLines = 0 } = found
+  const paste = usePaste()
+  const isRevealed = usePasteState(({ text, revealed }) => revealed === text)
+  const isShown = useView((view) => view.secretsShown) || isRevealed || !paste.documents.secrecyOf(found)
   const skipped = isInputProblem(parsed) ? [] : parsed.skipped
   if (skipped.length === 0) return null
   return (
@@ -225,7 +228,7 @@ export function Skipped({ found: { parsed, skippedLines = 0 }, move }: SkippedPr
           <li key={`${start} ${why}`}>
             <button type="button" onClick={() => selectText(move({ start, end }))}>{`${line}:${column}`}</button>
             <span>{formatSkipReason(why)}</span>
-            {secretsShown && <code>{visibleText(text.replace(/[ \t\r\n]+/g, ' '))}</code>}
+            {isShown && <code>{visibleText(text.replace(/[ \t\r\n]+/g, ' '))}</code>}
           </li>
         ))}
         {skipped.length > MAX_LISTED_SKIPS && <li>{`and ${formatNumber(skipped.length - MAX_LISTED_SKIPS)} more`}</li>}

@@ -1,33 +1,46 @@
 /** The documents of this tab in the browser's history, and which of them hold edits. */
-import { currentEntry, replaceUrl } from '../../routing/browser-history.ts'
-import { EDITED_KEY, editedDocuments, newId, absoluteUrl } from '../../routing/router.ts'
+import type { Arrival, OpenPage } from '../../document/open-pages.ts'
+import { documentOf, keyOf, type StoredInfo } from '../../document/stored-documents.ts'
+import { currentEntry, type HistoryEntry, type ShownState } from '../../routing/browser-history.ts'
+import { EDITED_KEY, editedDocuments, absoluteUrl, type Visit } from '../../routing/router.ts'
+
+export const RECENT_HREF = './#recent'
 
 /** The URL that opens a stored document. The router removes the id from it on arrival. */
 export const storedDocumentHref = (href: string, document: string): string =>
   `${href}${href.includes('?') ? '&' : '?'}document=${document}`
 
-/** Whether the current history entry, and so the URL, belongs to this document. */
-const isShown = (document: string): boolean => currentEntry()?.document === document
-
-/** Gives a document another id, because the old one belongs to another tab. Returns the id. */
-export function renameDocument(document: string): string {
-  const id = newId()
-  if (isShown(document)) replaceUrl({}, { document: id })
-  return id
+/** What the current history entry says about the document of a visit. */
+export function readArrival({ id, document, isReturn }: Visit): Arrival & Pick<ShownState, 'edited'> {
+  const shown = currentEntry()?.shown
+  return shown?.formatVersion === 1
+    ? { ...shown, isReturn, isLink: false, isLoad: id === 0, isInUrl: shown.edited !== undefined }
+    : { document, isReturn, isLink: true }
 }
 
-/** Records whether a document has edits, so that a plain link to its page reopens them. */
-export function noteEdited(page: string, document: string, isEdited: boolean): void {
-  const href = absoluteUrl(page)
-  if ((editedDocuments.get(href) === document) === isEdited) return
-  if (isEdited) editedDocuments.set(href, document)
-  else editedDocuments.delete(href)
-  saveEditedDocuments()
+/** For the history entry. `edited` are the ids of the edited frames, if the URL has all frames. */
+export const nameShown = (page: OpenPage, edited?: readonly string[]): Pick<HistoryEntry, 'shown'> => ({
+  shown: { formatVersion: 1, ...page.name(), edited },
+})
+
+/** Lets a plain link to a page reopen the edits of a model, for as long as it has some. */
+export function followEdited(href: string, page: OpenPage, hasEdits: () => boolean): void {
+  const url = absoluteUrl(href)
+  let noted: string | undefined
+  page.status.subscribe((status) => {
+    const name = hasEdits() ? status.name : undefined
+    if (name === noted && (name === undefined || editedDocuments.get(url) === name)) return
+    if (name !== undefined) editedDocuments.set(url, name)
+    else if (editedDocuments.get(url) === noted) editedDocuments.delete(url)
+    noted = name
+    saveEditedDocuments()
+  })
 }
 
-/** Forgets documents that were removed. */
-export function forgetEdited(documents: readonly string[]): void {
-  for (const [href, document] of editedDocuments) if (documents.includes(document)) editedDocuments.delete(href)
+/** Forgets the records that were removed. */
+export function forgetEdited(removed: readonly StoredInfo[]): void {
+  const names = new Set(removed.flatMap((info) => [keyOf(info), documentOf(info), ...(info.continues ?? [])]))
+  for (const [href, name] of editedDocuments) if (names.has(name)) editedDocuments.delete(href)
   saveEditedDocuments()
 }
 

@@ -1,5 +1,4 @@
-/** What a page says about a document that is not stored. */
-import type { SaveResult } from '../../document/autosave.ts'
+/** What a page says about a document that is not stored, or not whole. */
 import { MAX_DOCUMENT_BYTES, type WriteFailure } from '../../document/stored-documents.ts'
 
 const CAUSES: Readonly<Record<WriteFailure, string>> = {
@@ -8,13 +7,14 @@ const CAUSES: Readonly<Record<WriteFailure, string>> = {
   unavailable: 'this browser’s storage is unavailable',
 }
 
-/** Empty unless the document has secrets or its last write failed. `remedy` says how to keep it. */
-export function describeUnstored(result: SaveResult | undefined, hasSecrets: boolean, remedy: string): string {
-  if (hasSecrets) {
-    const removal = result === 'removed' ? ' Its earlier version was removed from them.' : ''
-    return `Not added to recent documents: it holds a password or a token.${removal}`
-  }
-  return isFailure(result) ? `Not stored: ${CAUSES[result]}. ${remedy}` : ''
-}
+/** `remedy` says how to keep it. */
+export const describeUnstored = (failure: WriteFailure, remedy: string): string =>
+  `Not stored: ${CAUSES[failure]}. ${remedy}`
 
-const isFailure = (result: SaveResult | undefined): result is WriteFailure => result !== undefined && result in CAUSES
+export const STORED_MASKED = 'Stored with its password or token masked. Only this tab has the real bytes.'
+
+/** For a text whose words are not stored. */
+export const describeWords = (hasFrames: boolean, isMasked: boolean): string =>
+  hasFrames
+    ? `Recent documents has only the bytes${isMasked ? ', with secrets masked' : ''}.`
+    : 'The text is not stored.'

@@ -2,6 +2,7 @@
 import { base64Decode, getApi, sameBytes, type Cluster, type SendResult } from '../../../codec/index.ts'
 import { brokerStore, setAttempt } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
+import { LACKS_SECRETS, lacksSecrets } from '../../document/stored-secrets.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { currentUrl, replaceUrl } from '../../routing/browser-history.ts'
 import { fetchFromCli, readTapToken } from '../conversation/tap-token.ts'
@@ -11,6 +12,8 @@ const INCOMPLETE: SendResult = {
   outcome: 'refused',
   message: 'Not sent. The input leaves out or masks bytes of this request. Enter them first.',
 }
+
+const MASKED: SendResult = { outcome: 'refused', message: `Not sent. ${LACKS_SECRETS} Type it again first.` }
 
 let firstLoad: Promise<void> | undefined
 let newestLoad = 0
@@ -74,8 +77,9 @@ export async function sendRequest(request: ByteDocument, incomplete?: Uint8Array
   const abort = new AbortController()
   const attempt = { bytes, cancel: () => abort.abort() }
   const isIncomplete = incomplete !== undefined && sameBytes(bytes, incomplete)
+  const refusal = isIncomplete ? INCOMPLETE : lacksSecrets(request.store.getState()) ? MASKED : undefined
   setAttempt(request, attempt)
-  if (!isIncomplete) {
+  if (!refusal) {
     // Wait for the first lookup of the cluster, which says which node `--node` chose, and whether writes are allowed.
     await Promise.race([firstLoad, new Promise((resolve) => abort.signal.addEventListener('abort', resolve))])
     if (brokerStore.getState().cluster?.allowsWrites !== false) {
@@ -87,7 +91,7 @@ export async function sendRequest(request: ByteDocument, incomplete?: Uint8Array
       }
     }
   }
-  const result = isIncomplete ? INCOMPLETE : await post(bytes, abort.signal)
+  const result = refusal ?? (await post(bytes, abort.signal))
   setAttempt(request, { ...attempt, result })
   if (isClusterStale(result)) void loadCluster('POST')
   return result

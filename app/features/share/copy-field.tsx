@@ -3,6 +3,7 @@ import { useRef, useState } from 'react'
 import { formatNumber } from '../../../codec/index.ts'
 import { strongestOf } from '../../../codec/index.ts'
 import { documentSecrecy, nameSecrecy } from '../../document/secret-content.ts'
+import { LACKS_SECRETS, lacksSecrets } from '../../document/stored-secrets.ts'
 import { Button } from '../../ui/button.tsx'
 import { copyText } from '../../ui/copy-text.ts'
 import { keyLabel } from '../../ui/keys.ts'
@@ -51,6 +52,7 @@ export function CopyField({ label, text, frames, showSecrets, rows = 4 }: CopyFi
         <p aria-live="polite">{status}</p>
         <Button variant="solid" onClick={() => void copy()}>{`Copy ${label.toLowerCase()}`}</Button>
       </div>
+      {frames.some(({ state }) => lacksSecrets(state)) && <p className="share-warning">{LACKS_SECRETS}</p>}
       {showSecrets && text.includes('#') && secrecy && (
         <p className="share-warning">
           {`The bytes in this URL hold ${nameSecrecy(secrecy)}, even if the page masks it. Anyone with the URL can read it.`}

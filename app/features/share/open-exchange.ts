@@ -129,7 +129,7 @@ export function openDocument(document: ByteDocument, partner?: ByteDocument): vo
   const { selected } = selectionStore.getState()
   const path = selected?.document === id ? selected.path : undefined
   const batch = store.getState().opened.find(({ layout }) => (layout?.row(path ?? '') ?? -1) > 0)
-  openExchange(sourceWithNames(document), partner?.source(), path, batch?.path)
+  openExchange(sourceWithNames(document), partner && sourceWithNames(partner), path, batch?.path)
 }
 
 /** Shows a request that was sent from another page beside the broker's response. */
@@ -143,6 +143,7 @@ export function openSentExchange(request: DocumentSource, attempt: SendAttempt):
       bytes: attempt.bytes,
       spec: { ...spec, side: 'request', version },
       formats: request.formats,
+      unedited: request.unedited,
       topicNames: request.topicNames,
     },
     response: sourceOfResponse(attempt.bytes, { bytes, spec }),

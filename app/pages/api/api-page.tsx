@@ -10,12 +10,12 @@ import { Notice } from '../../ui/notice.tsx'
 import { PendingOverlay } from '../../ui/overlay.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
-import { findNotice } from './notice.ts'
+import { findNotice, listSteppedFrames } from './notice.ts'
 import { ExchangeProvider, useDerived, useExchange, useExchangeState, useVersion } from './exchange.ts'
 import { followForCompare } from './compare-handover.ts'
-import { describeUnstored } from '../../features/recent/storage-note.ts'
+import { StorageNotice } from '../../features/recent/storage-notice.tsx'
 import { followVersion } from './follow-version.ts'
-import { beginExchange, syncUrl } from './sync-url.ts'
+import { beginExchange, openExchanges, syncUrl } from './sync-url.ts'
 import { ExchangePane, useSides } from './pane.tsx'
 import { TitleBlock } from './title-block.tsx'
 import { pageTitle } from '../../text/page-title.ts'
@@ -24,19 +24,21 @@ import './api-page.css'
 
 /** A notice about something that the page could not do, such as opening a truncated link. */
 function PageNotice() {
-  const { store } = useExchange()
-  const notice = useDerived(findNotice)
+  const exchange = useExchange()
+  const documents = useMemo(() => [exchange.request, exchange.response], [exchange])
   const dismiss = (): void =>
-    store.setState(({ conversions }) => ({ dismissed: conversions, linkNotice: undefined, saved: undefined }))
-  const hasSecrets = useExchangeState((state) => state.hasSecrets)
-  const unstored = useExchangeState(({ saved }) =>
-    describeUnstored(saved, hasSecrets, 'To keep your edits, choose Share.'),
-  )
-  const text = [!hasSecrets && unstored, notice].filter(Boolean).join(' ')
+    exchange.store.setState({
+      dismissed: listSteppedFrames(exchange).map(({ step }) => step?.to),
+      linkNotice: undefined,
+    })
   return (
     <>
-      {hasSecrets && <p className="secrets-note">{unstored}</p>}
-      <Notice text={text || null} onDismiss={dismiss} />
+      <StorageNotice
+        page={openExchanges.pageOf(exchange)}
+        documents={documents}
+        remedy="To keep your edits, choose Share."
+      />
+      <Notice text={useDerived(findNotice)} onDismiss={dismiss} />
     </>
   )
 }

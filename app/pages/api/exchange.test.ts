@@ -189,13 +189,11 @@ describe('an exchange', () => {
     expect(valueAt(exchange, 'body.TopicData[0].Name')).toBe('orders')
   })
 
-  test('bytes that do not decode start from the smallest instance at another version, and the page says so', () => {
+  test('bytes that do not decode stay, at their version', () => {
     const exchange = open(PRODUCE, 8)
     exchange.request.replace({ bytes: Uint8Array.of(0, 0, 0, 9, 0, 0, 0, 8, 1) })
     exchange.setVersion(9)
-    expect(findNotice(exchange)).toMatch(/request at v8/)
-    expect(exchange.isEdited('request')).toBe(false)
-    exchange.history.undo()
+    expect(exchange.version()).toBe(8)
     expect(hexEncode(now(exchange).bytes)).toBe('000000090000000801')
   })
 

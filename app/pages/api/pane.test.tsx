@@ -5,12 +5,22 @@ import { listApis, smallestFrame } from '../../../codec/index.ts'
 import { someApis } from '../../../codec/testdata/runs.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { choose, clickAndLoad, grid, hex, pane, paths, renderApp, row, type } from '../../testing/render-app.tsx'
+import {
+  choose,
+  clickAndLoad,
+  grid,
+  hex,
+  pane,
+  paths,
+  renderApp,
+  row,
+  type,
+  shownExchange,
+} from '../../testing/render-app.tsx'
 import { flushWrites } from '../../ui/flush-writes.ts'
 import { MenuContent } from '../../ui/menu.tsx'
 import { useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
 import { ByteWriter } from '../../viewer/grid/byte-writer.ts'
-import { openExchanges } from './stored-exchange.ts'
 import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
 
@@ -29,7 +39,7 @@ const select = (side: string, path: string): void => act(() => selectionStore.ge
 
 /** Types a byte of the request, as the grid does. */
 function overwrite(offset: number, byte: number): void {
-  const { request } = [...openExchanges.values()].at(-1)!
+  const { request } = shownExchange()
   act(() => void new ByteWriter(request).put(offset, offset + 1, Uint8Array.of(byte)))
 }
 
@@ -244,7 +254,7 @@ describe('the verdict', () => {
   it('names a broken rule with its field and reaction, and fixes it', async () => {
     const user = await renderApp(PRODUCE)
     const before = hex('request')
-    const { request } = [...openExchanges.values()].at(-1)!
+    const { request } = shownExchange()
     await act(() => request.edit({ op: 'set', path: 'body.Acks', value: 2 }))
     await expectVerdict('Acks must be -1, 0 or 1. Brokers reject this with INVALID_REQUIRED_ACKS.')
     expect(verdict().dataset['level']).toBe('warning')
@@ -258,14 +268,14 @@ describe('the verdict', () => {
 
   it('puts a rule that an edit broke before the placeholders of the smallest instance', async () => {
     await renderApp('api/Fetch/?v=12')
-    const { request } = [...openExchanges.values()].at(-1)!
+    const { request } = shownExchange()
     await act(() => request.edit({ op: 'set', path: 'body.IsolationLevel', value: 2 }))
     await expectVerdict('IsolationLevel must be 0 or 1.')
   })
 
   it('folds a second broken rule below the tree', async () => {
     const user = await renderApp(PRODUCE)
-    const { request } = [...openExchanges.values()].at(-1)!
+    const { request } = shownExchange()
     await act(() => request.edit({ op: 'set', path: 'body.Acks', value: 2 }))
     await act(() => request.edit({ op: 'set', path: 'body.TopicData[0].PartitionData[0].Index', value: -1 }))
     await clickAndLoad(await screen.findByText('1 more remark'))
@@ -275,7 +285,7 @@ describe('the verdict', () => {
 
   it('has a warning and its fix in the pane on a phone', async () => {
     const user = await renderApp(PRODUCE, { width: 390, height: 844 })
-    const { request } = [...openExchanges.values()].at(-1)!
+    const { request } = shownExchange()
     await act(() => request.edit({ op: 'set', path: 'body.Acks', value: 2 }))
     await act(() => vi.dynamicImportSettled())
     const panel = await screen.findByRole('region', { name: 'Diagnosis' })
@@ -313,7 +323,7 @@ describe('the verdict', () => {
     await user.click(await screen.findByRole('button', { name: 'Apply fix' }))
     await expectVerdict('Well-formed')
     expect(hex('request')).toBe(before)
-    expect([...openExchanges.values()].at(-1)!.request.store.getState().changed).toEqual([{ start: 0x0e, end: 0x0f }])
+    expect(shownExchange().request.store.getState().changed).toEqual([{ start: 0x0e, end: 0x0f }])
     expect(row('request', 'body.GroupId').className).toContain('is-changed')
   })
 

@@ -1,5 +1,5 @@
 /** The request and the response of an API in the frame pane, and what only this page does with them. */
-import { useCallback, useMemo, useState } from 'react'
+import { Suspense, useCallback, useMemo, useState } from 'react'
 import { sameBytes, SIDES, type Side } from '../../../codec/index.ts'
 import { brokerStore } from '../../document/broker-store.ts'
 import { selectionStore } from '../../document/selection.ts'
@@ -23,8 +23,10 @@ import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { useExchange, useExchangeState, type EditorExchange } from './exchange.ts'
 import type { MenuItem } from '../../ui/menu-content.tsx'
 import { createPresentItem } from '../../features/pane/pane-tools.tsx'
-import { SchemaPanel } from './schema/schema-panel.tsx'
+import { lazyPart } from '../../ui/lazy-part.tsx'
 import { useValueItems, ValuesMenu } from './values-menu.tsx'
+
+const SchemaPanel = lazyPart(async () => (await import('./schema/schema-panel.tsx')).SchemaPanel, 'The schema')
 
 function usePageItems(isPhone: boolean): readonly MenuItem[] {
   const isResponse = useExchangeState(({ shownSide }) => shownSide === 'response')
@@ -49,7 +51,7 @@ async function sendExchange(exchange: EditorExchange): Promise<void> {
   const { response } = (await sendRequest(exchange.request)) ?? {}
   // If the version has changed meanwhile, the response no longer fits the page. It is still in the conversation.
   if (!response || exchange.version() !== version) return
-  exchange.replace('response', sourceOfResponse(bytes, response))
+  exchange.response.replace(sourceOfResponse(bytes, response))
   exchange.view.resetTree()
   // Outside Both the request is hidden next, and must keep neither the focus nor the selection.
   const tab = document.querySelector<HTMLElement>('.frame-pane:not([data-both]) [role="tab"]:nth-child(2)')
@@ -60,7 +62,7 @@ async function sendExchange(exchange: EditorExchange): Promise<void> {
 }
 
 /**
- * Applies a fix or an explanation. Bytes of this API and side replace the document; others open on the page that can
+ * Applies a fix or an explanation. Bytes of this API and side continue the document; others open on the page that can
  * show them.
  */
 function followStep(next: NextStep, exchange: EditorExchange, side: Side): void {
@@ -71,8 +73,7 @@ function followStep(next: NextStep, exchange: EditorExchange, side: Side): void 
     paste.restoreFrame({ ...found, candidates: [], holes: [], leftOut: [], ...next })
     navigate(PASTE_HREF, { paste })
   } else if (frame.spec.apiKey !== exchange.api.apiKey || frame.spec.side !== side) openExchange(frame)
-  else if (frame.spec.version === exchange.version()) exchange[side].replace({ bytes: next.bytes })
-  else exchange.replace(side, { bytes: next.bytes }, frame.spec.version)
+  else exchange.fix(side, next.bytes, frame.spec.version)
 }
 
 /** Editing the request must not blame a response that the visitor has left alone. */
@@ -143,7 +144,11 @@ export function ExchangePane({ frames }: { readonly frames: readonly JudgedFrame
       send={{ request: exchange.request, onSend: () => void sendExchange(exchange) }}
       tools={<ValuesMenu />}
       usePageItems={usePageItems}
-      renderSchema={(index) => <SchemaPanel side={SIDES[index]!} />}
+      renderSchema={(index) => (
+        <Suspense>
+          <SchemaPanel side={SIDES[index]!} />
+        </Suspense>
+      )}
     />
   )
 }

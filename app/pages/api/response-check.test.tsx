@@ -1,8 +1,7 @@
 /** Which rules the editor applies to a response that the visitor builds. */
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import { renderApp, type } from '../../testing/render-app.tsx'
-import { openExchanges } from './stored-exchange.ts'
+import { renderApp, type, shownExchange } from '../../testing/render-app.tsx'
 
 const MISMATCHED = 'The correlation id is 77, but the request'
 
@@ -15,7 +14,7 @@ const expectNoBlame = (): Promise<void> => waitFor(() => expect(readVerdict()).t
 
 async function renameTopic(query = '', viewport?: { width: number; height: number }) {
   const user = await renderApp(`api/Metadata/?values=example&side=response${query}`, viewport)
-  const exchange = [...openExchanges.values()].at(-1)!
+  const exchange = shownExchange()
   await act(() => exchange.response.edit({ op: 'set', path: 'header.correlationId', value: 77 }))
   await type(user, 'response', 'body.Topics[0].Name', 'mine')
   return { user, exchange }

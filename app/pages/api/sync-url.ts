@@ -1,20 +1,22 @@
 /** Applies the URL to the editor when the page opens, and from then on writes the editor's state into the URL. */
 import { shallow } from 'zustand/shallow'
-import { isMasked, SIDES, type ApiInfo } from '../../../codec/index.ts'
+import { SIDES, type ApiInfo } from '../../../codec/index.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
 import { onFlushWrites } from '../../ui/flush-writes.ts'
 import { FILLING_LABELS, frameOf, type Filling } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { type DocumentSource } from '../../document/source.ts'
+import { type OpenPage, OpenPages } from '../../document/open-pages.ts'
+import type { DocumentSource } from '../../document/source.ts'
+import { markLinked } from '../../document/stored-frames.ts'
 import { addTopicNames, collectTopicNames, readTopicNames, writeTopicNames } from '../../document/topic-names.ts'
 import { currentEntry, currentUrl } from '../../routing/browser-history.ts'
 import { requestsExample, defaultVersion } from '../../routing/route-of.ts'
-import { replacePageUrl, type Visit } from '../../routing/router.ts'
-import { loadSetAsideCodecs } from './conversion.ts'
+import { apiHref, replacePageUrl, type Visit } from '../../routing/router.ts'
+import { followEdited, nameShown, readArrival } from '../../features/recent/open-documents.ts'
+import { storedDocuments } from '../../features/recent/site-storage.ts'
 import { currentState } from './current-link.ts'
 import { createExchange, type EditorExchange, mapSides } from './exchange.ts'
-import { watchSecrets } from './stored-basis.ts'
-import { autosaveExchange, openExchanges, restoreExchange } from './stored-exchange.ts'
+import { describeExchange, hasOwnContent, markError } from './stored-exchange.ts'
 import {
   decodeLink,
   decodeView,
@@ -28,19 +30,21 @@ import { MAX_URL_BYTES } from '../../document/link-fragment.ts'
 
 const URL_DELAY_MS = 300
 /** The parts of the page's state that its URL depends on. */
-const URL_STATE = ['isStored', 'filling', 'opened', 'shownSide', 'revision'] as const
+const URL_STATE = ['filling', 'opened', 'shownSide', 'error'] as const
 
-const urlRevision = (): number => currentEntry()?.revision ?? 0
+export const openExchanges = new OpenPages<EditorExchange>(storedDocuments, (exchange, documents) =>
+  describeExchange(exchange, documents, currentEntry()?.revision),
+)
 
 /**
  * The exchange for a visit: the one that this tab already has for its document, or a new one from the handover and URL.
  */
-export function beginExchange({ route, document, handover }: Visit): EditorExchange {
+export function beginExchange(visit: Visit): EditorExchange {
+  const { route, handover } = visit
   if (route.page !== 'api') throw new RangeError('This URL does not name an API')
-  const known = openExchanges.get(document)
-  // After a reload, this entry can be the only one with the last edit, if the storage does not have that.
-  if (known && known.store.getState().revision >= urlRevision()) return known
-  const { api } = route
+  const [{ api }, arrival] = [route, readArrival(visit)]
+  const known = openExchanges.find(arrival)
+  if (known?.api === api) return known
   const query = new URLSearchParams(currentUrl().search)
   const shownSide = SIDES.find((side) => side === query.get('side')) ?? (query.has('at') ? 'request' : undefined)
   const isImported = query.get('values') === 'imported' || SIDES.some((side) => handover[side])
@@ -50,14 +54,13 @@ export function beginExchange({ route, document, handover }: Visit): EditorExcha
     // A side opens in its own tab, unless the URL or the visitor wants Both.
     view: { ...(shownSide && { isBoth: readStoredView().isBoth ?? false }), ...decodeView(query) },
   })
-  exchange.store.setState({ revision: urlRevision(), ...(shownSide && { shownSide }) })
+  if (shownSide) exchange.store.setState({ shownSide })
   const topicNames = new Map([
     ...readTopicNames(currentEntry()?.topicNames),
     ...collectTopicNames(SIDES.map((side) => handover[side])),
   ])
   for (const side of SIDES) addTopicNames(exchange[side], topicNames)
-  watchSecrets(exchange)
-  openExchanges.set(document, exchange)
+  followEdited(apiHref(api.name), openExchanges.add(exchange, arrival), () => hasOwnContent(exchange))
   return exchange
 }
 
@@ -90,17 +93,18 @@ const begun = new WeakMap<EditorExchange, Promise<void>>()
  */
 export function syncUrl(exchange: EditorExchange, visit: Visit): () => void {
   selectionStore.getState().clear()
+  const page = openExchanges.pageOf(exchange)
   let stopped = false
   let stopWriting = (): void => undefined
   const follow = async (): Promise<void> => {
-    const { hash } = currentUrl()
     const link = matchesUrl(exchange) ? undefined : decodeLink(currentUrl())
-    if (!begun.has(exchange)) begun.set(exchange, begin(exchange, visit, hash, link))
+    if (begun.has(exchange)) void page.open()
+    else begun.set(exchange, begin(exchange, page, visit, link))
     await begun.get(exchange)
     // Meanwhile the user may have gone to another page.
     if (stopped) return
     if (link) showSelection(exchange, link)
-    stopWriting = writeUrlOnChange(exchange, visit)
+    stopWriting = writeUrlOnChange(exchange, page, visit)
   }
   void follow()
   return () => {
@@ -111,25 +115,19 @@ export function syncUrl(exchange: EditorExchange, visit: Visit): () => void {
 
 type Link = LinkState | BrokenLink
 
-async function begin(exchange: EditorExchange, visit: Visit, hash: string, link?: Link): Promise<void> {
-  if (link) showBytes(exchange, link)
-  const restored = await restoreExchange(exchange, visit, hash)
-  const hasMasks = (): boolean => SIDES.some((side) => isMasked(exchange[side].store.getState().layout))
-  if (link && hasMasks()) {
-    const text = 'The secrets in this link are masked: asterisks have replaced their bytes.'
-    exchange.store.setState({ linkNotice: { text, isTrue: hasMasks } })
-  }
+async function begin(exchange: EditorExchange, page: OpenPage, visit: Visit, link?: Link): Promise<void> {
+  if (link) showBytes(exchange, link, readArrival(visit).edited)
+  if (currentEntry()?.isError) void markError(exchange)
+  if (visit.isReturn) await page.open()
   if (link && !('broken' in link))
     await Promise.all((link.open ?? []).map(({ side, path }) => exchange[side].open(path)))
-  const { conversions } = exchange.store.getState()
-  for (const side of SIDES) void loadSetAsideCodecs(conversions[side], { api: exchange.api, side })
   await Promise.all(SIDES.map((side) => exchange[side].openSmall()))
-  const isNew =
-    !restored && (hash.length <= 1 || encodeLink(currentState(exchange), MAX_URL_BYTES).omitted !== undefined)
-  autosaveExchange(exchange, visit.document, restored, isNew)
+  // The secrets of a batch are known only once its codec is loaded.
+  if (!visit.isReturn) await page.open()
 }
 
-function showBytes(exchange: EditorExchange, link: Link): void {
+/** `edited` are the sides that this tab had edited when it wrote the URL. */
+function showBytes(exchange: EditorExchange, link: Link, edited: readonly string[] = []): void {
   const { filling, opened } = exchange.store.getState()
   const version = exchange.version()
   if ('broken' in link) {
@@ -152,7 +150,8 @@ function showBytes(exchange: EditorExchange, link: Link): void {
   })
   // A link cannot tell an opened frame from its edits, so its bytes are the start.
   const start = opened && { version, ...mapSides((side) => (link[side] ? frames[side] : opened[side])) }
-  exchange.load({ filling, opened: start, conversions: {}, version, ...frames })
+  const marked = mapSides((side) => markLinked(frames[side], exchange[side].source(), edited.includes(side)))
+  exchange.load({ filling, opened: start, version, ...marked })
 }
 
 function showSelection(exchange: EditorExchange, link: Link): void {
@@ -174,23 +173,25 @@ function showSelection(exchange: EditorExchange, link: Link): void {
 }
 
 /** The query and fragment for the page. Large edits are included only if the storage does not have them. */
-function buildUrlParts(exchange: EditorExchange): LinkParts {
-  const { isStored } = exchange.store.getState()
+function buildUrlParts(exchange: EditorExchange, page: OpenPage): LinkParts {
+  const { isStored } = page.status.getState()
   const parts = encodeLink(currentState(exchange), isStored === false ? undefined : MAX_URL_BYTES)
   // Until it is known that large edits are stored, the URL stays as it is: a reload needs one of the two.
   const { search, hash } = currentUrl()
   return parts.omitted !== undefined && isStored === undefined && hash.length > 1 ? { ...parts, search, hash } : parts
 }
 
-function writeUrlOnChange(exchange: EditorExchange, visit: Visit): () => void {
+function writeUrlOnChange(exchange: EditorExchange, page: OpenPage, visit: Visit): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   const write = (): void => {
     clearTimeout(timer)
     timer = undefined
-    const { search, hash, omitted } = buildUrlParts(exchange)
-    const lacksEdits = omitted !== undefined || (hash.length <= 1 && exchange.hasEdits())
+    const { search, hash, omitted } = buildUrlParts(exchange, page)
+    const edited = SIDES.filter((side) => exchange[side].source().unedited)
     replacePageUrl(visit, search, hash, {
-      revision: lacksEdits ? 0 : exchange.store.getState().revision,
+      ...nameShown(page, omitted === undefined ? edited : undefined),
+      revision: undefined,
+      isError: exchange.isError() || undefined,
       ...writeTopicNames(exchange.request.topics?.names),
     })
   }
@@ -216,6 +217,7 @@ function writeUrlOnChange(exchange: EditorExchange, visit: Visit): () => void {
     exchange.store.subscribe((now, before) => {
       if (URL_STATE.some((key) => now[key] !== before[key])) scheduleWrite()
     }),
+    page.status.subscribe(scheduleWrite),
     exchange.view.store.subscribe((now, before) => {
       if (!shallow(now, before)) scheduleWrite()
     }),
@@ -227,7 +229,8 @@ function writeUrlOnChange(exchange: EditorExchange, visit: Visit): () => void {
   const moved = exchange.version() !== (statedVersion(exchange.api) ?? defaultVersion(exchange.api))
   if (
     moved ||
-    exchange.store.getState().revision > urlRevision() ||
+    page.name().record !== undefined ||
+    currentEntry()?.shown !== undefined ||
     exchange.store.getState().filling !== statedFilling() ||
     selectionStore.getState().selected !== null ||
     SIDES.some(exchange.hasOwnBytes)

@@ -15,6 +15,7 @@ import { sharedBytes } from '../../document/secret-content.ts'
 import type { Conversation } from '../../features/conversation/conversation-store.ts'
 import { SpecChoice } from '../../features/paste/spec-choice.tsx'
 import { acceptInput } from '../../features/paste/accept-input.ts'
+import { isRetyped } from '../../features/paste/text-change.ts'
 import { Button } from '../../ui/button.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
 import { undoDirection } from '../../ui/keys.ts'
@@ -68,9 +69,9 @@ export function CompareInput({ ref, comparison, slot, conversation }: CompareInp
     return () => cancelAnimationFrame(request)
   }, [comparison, slot, document])
 
-  const change = (next: string | File): void => {
+  const change = (next: string | File, isKeystroke = false): void => {
     conversation.close()
-    setInput(next)
+    setInput(next, isKeystroke)
   }
   const close = (): void => {
     conversation.close()
@@ -120,7 +121,7 @@ export function CompareInput({ ref, comparison, slot, conversation }: CompareInp
         spellCheck={false}
         value={getText()}
         onKeyDown={undoOnKey}
-        onChange={({ target }) => change(target.value)}
+        onChange={({ target }) => change(target.value, isRetyped(getText(), target.value))}
         onInput={({ nativeEvent }) => setJustPasted(nativeEvent.inputType === 'insertFromPaste')}
         onClick={() => setJustPasted(false)}
         data-just-pasted={isJustPasted || undefined}

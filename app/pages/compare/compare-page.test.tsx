@@ -112,9 +112,7 @@ test('a conversion names its loss, and the other side stays the edited one in an
   await screen.findByRole('group', { name: 'Side' })
   expect(notice()).toBeUndefined()
   await convertB(user, 'v2')
-  expect(notice()).toBe(
-    'The v2 request cannot carry GroupInstanceId. Changing back restores the values, until you reload.',
-  )
+  expect(notice()).toBe('The v2 request cannot carry GroupInstanceId. Changing back restores the values.')
   await user.click(screen.getByRole('button', { name: 'Response' }))
   expect([messages()[1], notice()]).toEqual(['Heartbeat v2 response', undefined])
   expect(bytesOfB()).toContain('00 00 12 34')

@@ -1,15 +1,18 @@
 /** The compare page: two inputs, and below them two frames or the clients of captures. */
 import { createRef, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
-import { exampleFrame, getApi } from '../../../codec/index.ts'
+import { getApi } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { NO_FORMATS } from '../../document/source.ts'
+import { type OpenPage, OpenPages } from '../../document/open-pages.ts'
 import { writeTopicNames } from '../../document/topic-names.ts'
 import { currentEntry, currentUrl } from '../../routing/browser-history.ts'
 import { ClientComparison } from '../../features/compare/clients.tsx'
 import { Conversation } from '../../features/conversation/conversation-store.ts'
 import { usePageCommands } from '../../routing/page-commands.ts'
 import { COMPARE_HREF, replacePageUrl, absoluteUrl, type Visit } from '../../routing/router.ts'
+import { nameShown, readArrival } from '../../features/recent/open-documents.ts'
+import { storedDocuments } from '../../features/recent/site-storage.ts'
+import { StorageNotice } from '../../features/recent/storage-notice.tsx'
 import type { SharedLink } from '../../features/share/link-panel.tsx'
 import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { closeShare, useShare } from '../../features/share/use-share.ts'
@@ -17,26 +20,29 @@ import { Button } from '../../ui/button.tsx'
 import { onFlushWrites } from '../../ui/flush-writes.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { CompareInput, type InputHandle } from './compare-input.tsx'
-import { ComparisonModel, SLOTS } from './comparison.ts'
+import { ComparisonModel, exampleOf, SLOTS } from './comparison.ts'
+import { describeComparison } from './stored-comparison.ts'
 import { FrameComparison } from './frame-comparison.tsx'
 import { pageTitle } from '../../text/page-title.ts'
 import './compare-page.css'
 
 const URL_DELAY_MS = 300
 
-/** The comparisons by history entry, so that Back returns to frames that the URL masks or has no room for. */
-const comparisons = new Map<string, ComparisonModel>()
+const openComparisons = new OpenPages(storedDocuments, describeComparison)
 
-function openComparison({ document, handover }: Visit): ComparisonModel {
+function openComparison(visit: Visit): ComparisonModel {
+  const arrival = readArrival(visit)
   const comparison =
-    comparisons.get(document) ?? new ComparisonModel(handover, currentUrl(), currentEntry()?.topicNames)
-  comparisons.set(document, comparison)
+    openComparisons.find(arrival) ??
+    new ComparisonModel(visit.handover, currentUrl(), currentEntry()?.topicNames, arrival.edited)
+  openComparisons.add(comparison, arrival)
   return comparison
 }
 
 export function ComparePage({ visit }: { readonly visit: Visit }) {
   const [comparison] = useState(() => openComparison(visit))
   const { history } = comparison
+  const page = openComparisons.pageOf(comparison)
   const { a, b } = useStore(comparison.store)
   const [foot, setFoot] = useState<HTMLElement | null>(null)
   const [conversations] = useState(() => ({ a: new Conversation(), b: new Conversation() }))
@@ -50,6 +56,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
     () => [a, b].flatMap((document) => (document ? { document, title: document.id.toUpperCase() } : [])),
     [a, b],
   )
+  const documents = useMemo(() => shown.map(({ document }) => document), [shown])
   const hasFrames = a && b && !clients
   const isSharing = useShare(hasFrames === true)
 
@@ -73,24 +80,26 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
   }, [conversations])
   useEffect(() => {
     const left = new AbortController()
-    void comparison.selectLinked(currentUrl(), left.signal)
+    const { search } = currentUrl()
+    const wasEmpty = !comparison.store.getState().a
+    void page.open().then(async () => {
+      const { a, b } = comparison.store.getState()
+      if (left.signal.aborted) return
+      if (wasEmpty && a && b) showInputs(false)
+      await comparison.selectLinked({ search }, left.signal)
+    })
     return () => left.abort()
-  }, [comparison])
+  }, [comparison, page])
   useEffect(() => {
     const isUntouched = shown.length === 0 && !comparison.history.store.getState().canRedo
-    return isUntouched ? undefined : mirrorInUrl(comparison, visit)
-  }, [comparison, visit, shown])
+    return isUntouched ? undefined : mirrorInUrl(comparison, page, visit)
+  }, [comparison, page, visit, shown])
 
   const showSample = (): void => {
-    const api = getApi('Fetch')!
+    const fetch = { side: 'request', apiKey: getApi('Fetch')!.apiKey } as const
     history.clear()
-    for (const [slot, version] of [
-      ['a', 11],
-      ['b', 13],
-    ] as const) {
-      const spec = { format: 'size+header+body', side: 'request', apiKey: api.apiKey, version } as const
-      comparison.show(slot, { bytes: exampleFrame(api, 'request', version), spec, formats: NO_FORMATS })
-    }
+    comparison.show('a', exampleOf({ ...fetch, version: 11 }))
+    comparison.show('b', exampleOf({ ...fetch, version: 13 }))
     showInputs(false)
   }
   const link = (showSecrets: boolean): SharedLink => {
@@ -151,6 +160,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
             )}
           </p>
         )}
+        <StorageNotice page={page} documents={documents} remedy="To keep your edits, choose Share." />
       </main>
       <div ref={setFoot} className="inspector-container" />
       {isSharing && <ShareDialog shown={shown} link={link} onClose={closeShare} />}
@@ -159,10 +169,12 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
 }
 
 /** Keeps the comparison in the URL, with secrets masked, so that a reload restores them. Returns a cleanup function. */
-function mirrorInUrl(comparison: ComparisonModel, visit: Visit): () => void {
+function mirrorInUrl(comparison: ComparisonModel, page: OpenPage, visit: Visit): () => void {
   const write = (): void => {
-    const { search = '', hash = '' } = comparison.toLink(false) ?? {}
-    replacePageUrl(visit, search, hash, writeTopicNames(comparison.topicNames))
+    const link = comparison.toLink(false)
+    const edited = link && SLOTS.filter((slot) => comparison.store.getState()[slot]?.source().unedited)
+    const entry = { ...nameShown(page, edited), ...writeTopicNames(comparison.topicNames) }
+    replacePageUrl(visit, link?.search ?? '', link?.hash ?? '', entry)
   }
   let timer = setTimeout(write, URL_DELAY_MS)
   const schedule = (): void => {
@@ -171,6 +183,7 @@ function mirrorInUrl(comparison: ComparisonModel, visit: Visit): () => void {
   }
   const stops = [
     onFlushWrites(write),
+    page.status.subscribe(schedule),
     comparison.view.subscribe(schedule),
     selectionStore.subscribe((now, before) => now.selected === before.selected || schedule()),
     ...Object.values(comparison.store.getState()).map(({ store }) => store.subscribe(schedule)),

@@ -3,7 +3,7 @@
  * only while it agrees with them: while it is being read, while it holds the shown frame, or while it is half-typed
  * and nothing else has changed the frame.
  */
-import { useCallback, useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react'
+import { useCallback, useEffect, useEffectEvent, useRef, useState, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
 import { borrowSpec, formatInputProblem, formatQuantity, sameBytes } from '../../../codec/index.ts'
 import { formatsOf } from '../../document/source.ts'
@@ -18,6 +18,8 @@ interface Draft {
   readonly input: string | File
   /** The side's bytes when it was typed. */
   readonly before: Uint8Array | undefined
+  /** Whether only keystrokes have led to it from the side's frame. */
+  readonly isTyped: boolean
 }
 
 interface Reading {
@@ -39,20 +41,27 @@ export function useSideInput(comparison: ComparisonModel, slot: Slot) {
   const [lastReading, setReading] = useState<Reading>()
   /** The last reading that changed the side's bytes. */
   const [applied, setApplied] = useState<Reading>()
+  /** Whether the box has got a text that is not yet the side's frame, other than by keystrokes. */
+  const isReplaced = useRef(false)
   const reading = lastReading?.draft === draft ? lastReading : undefined
 
-  const show = (found: FoundFrame | undefined): void => {
+  const show = (found: FoundFrame | undefined, isTyped = false): void => {
     if (!found) return
     const other = comparison.store.getState()[otherSlot(slot)]?.store.getState()
     const spec = (other && borrowSpec(found, other)) ?? found.spec
-    comparison.enter(slot, { bytes: found.bytes, spec, formats: formatsOf(found), topicNames: found.topics?.names })
+    comparison.enter(
+      slot,
+      { bytes: found.bytes, spec, formats: formatsOf(found), topicNames: found.topics?.names },
+      isTyped,
+    )
+    isReplaced.current = false
   }
   const onRead = useEffectEvent((read: Draft, found: InputResult) => {
     const next = { draft: read, found, message: describeInput(found), chosen: 0 }
     setReading(next)
     const [first] = found.frames
     if (first && !(read.before && sameBytes(first.bytes, read.before))) setApplied(next)
-    show(first)
+    show(first, read.isTyped)
   })
   const isRead = reading !== undefined
   useEffect(() => {
@@ -74,8 +83,10 @@ export function useSideInput(comparison: ComparisonModel, slot: Slot) {
   }, [draft, isRead])
 
   const setInput = useCallback(
-    (input: string | File): void => {
-      const next = { input, before: comparison.store.getState()[slot]?.store.getState().bytes }
+    (input: string | File, isKeystroke = false): void => {
+      isReplaced.current ||= !isKeystroke
+      const before = comparison.store.getState()[slot]?.store.getState().bytes
+      const next = { input, before, isTyped: !isReplaced.current }
       setDraft(next)
       if (input === '') setReading({ draft: next, message: '', chosen: 0 })
     },

@@ -5,6 +5,7 @@
 import { useEffect, useState } from 'react'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { storedDocuments } from '../../features/recent/site-storage.ts'
+import { readArrival } from '../../features/recent/open-documents.ts'
 import { startPaste } from '../../features/paste/active-paste.ts'
 import { Paste } from '../../features/paste/paste.ts'
 import { acceptInput } from '../../features/paste/accept-input.ts'
@@ -45,8 +46,9 @@ async function openServedFiles(visit: Visit, signal: AbortSignal): Promise<Serve
   if (opened.has(document)) return { kind: 'capture', visit }
   if (paste.state.status === 'empty') throw new Error(NO_FILE)
   await paste.settled()
-  // A reload restores the stored document with its edits. A dump with secrets is never stored, so it starts anew.
-  const isReturn = visit.isReturn && (await storedDocuments.read(document)) !== undefined
+  // A reload restores the stored document with its edits. Without edits, the whole file is better than its record.
+  const { unsaved, record, document: shown } = readArrival(visit)
+  const isReturn = visit.isReturn && (await storedDocuments.find(unsaved, record, shown))?.kind === 'edited'
   signal.throwIfAborted()
   opened.set(document, 'paste')
   return { kind: 'paste', visit: { ...visit, isReturn, handover: isReturn ? {} : { paste } } }

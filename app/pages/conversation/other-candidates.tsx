@@ -62,7 +62,7 @@ export function OtherCandidates({ frame, document }: { readonly frame: FoundFram
       <ol>
         {groups.slice(0, showsAll ? undefined : FIRST_LISTED_COUNT).map(({ best: { spec, clean }, all, versions }) => (
           <li key={`${specLabel(spec)} ${spec.format}`}>
-            <Button variant="line" onClick={() => document.replace({ spec: bareSpec(spec) })}>
+            <Button variant="line" onClick={() => document.amend({ spec: bareSpec(spec) })}>
               <Phrase as="span">
                 Decode as <bdi translate="no">{asPartOfSentence(specLabel(spec))}</bdi>
                 {spec.format === 'body' && ', body only'}

@@ -41,7 +41,7 @@ function useResponse(stage: Stage) {
   const setText = (typed: string): void => {
     const next = read(typed)
     setDraft(next)
-    document.replace({ bytes: next.bytes })
+    document.amend({ bytes: next.bytes })
   }
   return { document, bytes, text, problem, caveat, setText }
 }

@@ -2,8 +2,11 @@
  * The part of a frame that this page copied last. Its text alone is ambiguous: a field that begins with its length looks
  * like a frame, and the text of a value does not always give its bytes back.
  */
-import { sameBytes, type Layout, type Range, secrecyOf } from '../../../codec/index.ts'
+import { ASTERISK, sameBytes, type Layout, type Range, secrecyOf } from '../../../codec/index.ts'
+import type { DocumentState } from '../../document/byte-document.ts'
 import { nameSecrecy } from '../../document/secret-content.ts'
+import { LACKS_SECRETS, lacksSecrets } from '../../document/stored-secrets.ts'
+import { offer, warn } from '../../ui/messages.ts'
 
 export interface CopiedPart {
   readonly bytes: Uint8Array
@@ -33,6 +36,18 @@ export function hasBytes(layout: Layout, row: number, bytes: Uint8Array): boolea
 
 export const SAME_BYTES_NOTE = 'The pasted bytes are already there'
 
-/** Why masked bytes do not leave the page. */
-export const explainRefusal = (secrets: readonly Range[], done: 'copied' | 'saved' = 'copied'): string =>
-  `Not ${done}: these bytes hold ${nameSecrecy(secrecyOf(secrets))}. Choose Show secrets first`
+/** Whether these secrets are only the asterisks of a stored document, so that there is nothing to refuse. */
+export const lacksAll = (state: DocumentState, { bytes }: Layout, secrets: readonly Range[]): boolean =>
+  lacksSecrets(state) &&
+  secrets.every(({ start, end }) => bytes.subarray(start, end).every((byte) => byte === ASTERISK))
+
+/** Call it after bytes of a document have left the page. */
+export function warnOfMasks(state: DocumentState, bytes: Uint8Array): void {
+  if (bytes.includes(ASTERISK) && lacksSecrets(state)) warn(`${LACKS_SECRETS} Type it again for the real bytes.`)
+}
+
+/** Says why masked bytes do not leave the page, and offers to `run` the command anyway. */
+export function refuseSecrets(secrets: readonly Range[], run: () => void, done: 'copied' | 'saved' = 'copied'): void {
+  const label = done === 'copied' ? 'Copy anyway' : 'Save anyway'
+  offer(`Not ${done}: these bytes hold ${nameSecrecy(secrecyOf(secrets))}.`, { label, run })
+}

@@ -6,9 +6,9 @@ import { documentSecrets } from '../../document/secret-content.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
 import type { MenuGroup } from '../../ui/menu-content.tsx'
 import { MenuContent, type MenuLabels } from '../../ui/menu.tsx'
-import { say, warn } from '../../ui/messages.ts'
+import { warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
-import { explainRefusal, rememberCopy } from './copied-part.ts'
+import { lacksAll, refuseSecrets, rememberCopy, warnOfMasks } from './copied-part.ts'
 import { copyOf, fileNameOf, nameConstant, type CopyForm } from './copy-forms.ts'
 import { bytesOfPart, type OfferedPart } from './list-parts.ts'
 
@@ -46,15 +46,19 @@ export function listCopyItems(offered: OfferedPart): MenuGroup[] {
   const part = bytesOfPart(offered)
   const { spec } = offered.state
 
-  /** Masked bytes must not leave the page. Returns true, and shows a message, if the bytes have a masked secret. */
-  const refuses = (done: 'copied' | 'saved'): boolean => {
-    const all = viewStore.getState().secretsShown ? [] : documentSecrets(document.store.getState(), layout)
+  /** Masked bytes leave the page only if the user confirms that. */
+  const guard = (done: 'copied' | 'saved', command: () => void | Promise<void>): void => {
+    const state = document.store.getState()
+    const all = viewStore.getState().secretsShown ? [] : documentSecrets(state, layout)
     const secrets = all.filter(({ start, end }) => start < part.end && end > part.start)
-    if (secrets.length > 0) say(explainRefusal(secrets, done))
-    return secrets.length > 0
+    const run = async (): Promise<void> => {
+      await command()
+      warnOfMasks(state, layout.bytes.subarray(part.start, part.end))
+    }
+    if (secrets.length > 0 && !lacksAll(state, layout, secrets)) refuseSecrets(secrets, () => void run(), done)
+    else void run()
   }
   const copy = async (form: CopyForm, label: string): Promise<void> => {
-    if (refuses('copied')) return
     try {
       const text = copyOf(form, layout, part, spec, nameConstant(offered))
       rememberCopy(text, layout.bytes.subarray(part.start, part.end), layout)
@@ -65,11 +69,10 @@ export function listCopyItems(offered: OfferedPart): MenuGroup[] {
   }
   const item = (form: CopyForm, label: string) => ({
     label,
-    onSelect: () => void copy(form, label),
+    onSelect: () => guard('copied', () => copy(form, label)),
   })
-  const download = (): void => {
-    if (!refuses('saved')) save(layout.bytes.subarray(part.start, part.end), fileNameOf(spec, part.name))
-  }
+  const download = (): void =>
+    guard('saved', () => save(layout.bytes.subarray(part.start, part.end), fileNameOf(spec, part.name)))
   const showPicture = (): void => {
     const row = layout.origin?.layout.path(layout.origin.row)
     viewStore.getState().openPicture({ document: document.id, row, start: part.start, end: part.end })

@@ -3,8 +3,7 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { decodeFrame, editAndReport, encodeFrame, exampleFrame, getApi, hexEncode } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { openExchanges } from '../../pages/api/stored-exchange.ts'
-import { findAll, renderApp, type } from '../../testing/render-app.tsx'
+import { findAll, renderApp, type, shownExchange } from '../../testing/render-app.tsx'
 
 const verdict = (): HTMLElement => screen.getByRole('group', { name: 'Verdict' })
 const findBar = (): Promise<HTMLElement> => screen.findByRole('list', { name: 'Broken rules' })
@@ -30,7 +29,7 @@ it('opens a pasted pair on its mismatch, and marks both sides', async () => {
 
 it('checks a response in the editor only once it is edited, and then after every edit', async () => {
   const user = await renderApp('api/DeleteGroups/?v=2&values=example')
-  const exchange = [...openExchanges.values()].at(-1)!
+  const exchange = shownExchange()
   await type(user, 'request', 'body.GroupsNames[0]', 'audit')
   await act(() => exchange.request.edit({ op: 'set', path: 'header.correlationId', value: 99 }))
   act(() => exchange.setVersion(1))

@@ -2,7 +2,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { encodeFrame, hexEncode, SIDES } from '../../../codec/index.ts'
-import { openExchanges } from '../../pages/api/stored-exchange.ts'
+import { openExchanges } from '../../pages/api/sync-url.ts'
 import { renderApp } from '../../testing/render-app.tsx'
 
 const REQUEST = '00000019000a00040000000300036170700000020862696c6c696e6700'
@@ -17,9 +17,9 @@ type User = Awaited<ReturnType<typeof paste>>
 
 /** Returns a function that gives the version and the bytes of both sides. */
 async function openInEditor(user: User): Promise<() => string[]> {
-  const known = new Set(openExchanges.values())
+  const known = new Set(openExchanges.models)
   await user.click(await screen.findByRole('button', { name: 'Open in editor' }))
-  const findNew = () => [...openExchanges.values()].find((one) => !known.has(one))
+  const findNew = () => openExchanges.models.find((one) => !known.has(one))
   await waitFor(() => expect(findNew()).toBeDefined())
   return () =>
     SIDES.map((side) => {

@@ -28,7 +28,7 @@ export function applyFix(
   if ('bytes' in fix) {
     const { bytes, spec, splices } = fix
     if (onStep) onStep({ bytes, spec })
-    else document.replace(keepsSpec ? { bytes } : { bytes, spec })
+    else document.amend(keepsSpec ? { bytes } : { bytes, spec })
     // `onStep` may have opened the bytes on another page.
     if (document.store.getState().bytes === bytes) document.markFix(before.layout, splices)
   } else {

@@ -4,15 +4,24 @@ import type { UserEvent } from '@testing-library/user-event'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { hexDecode, hexEncode, utf8Encode, type Value } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { openExchanges } from '../../pages/api/stored-exchange.ts'
-import { expectValue, find, grid, pane, renderApp, row, rowMenu, tree } from '../../testing/render-app.tsx'
+import {
+  expectValue,
+  find,
+  grid,
+  pane,
+  renderApp,
+  row,
+  rowMenu,
+  tree,
+  shownExchange,
+} from '../../testing/render-app.tsx'
 
 const PRODUCE = 'api/Produce/?v=9&values=example'
 const RECORD = 'body.TopicData[0].PartitionData[0].Records.batch[0].records[0]'
 const TOPIC = 'body.TopicData[0].Name'
 const VIEWS = ['Grid', 'Fields'] as const
 
-const getDocument = (side: 'request' | 'response' = 'request') => [...openExchanges.values()].at(-1)![side]
+const getDocument = (side: 'request' | 'response' = 'request') => shownExchange()[side]
 const set = (path: string, value: Value) => act(() => getDocument().edit({ op: 'set', path, value }))
 
 async function readBytes(side?: 'request' | 'response'): Promise<string> {

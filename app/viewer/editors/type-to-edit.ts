@@ -20,7 +20,14 @@ import { isOverlayOpen } from '../../ui/overlay.ts'
 import { pasteOnPage } from '../../ui/page-paste.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { holdsFrame } from '../../workers/run-job.ts'
-import { type CopiedPart, findCopiedPart, hasBytes, SAME_BYTES_NOTE, explainRefusal } from '../copy/copied-part.ts'
+import {
+  type CopiedPart,
+  findCopiedPart,
+  hasBytes,
+  SAME_BYTES_NOTE,
+  refuseSecrets,
+  warnOfMasks,
+} from '../copy/copied-part.ts'
 import { rowCopies } from '../copy/copy-row.ts'
 import { rowEditKind, showsSecret } from './edit-kind.ts'
 
@@ -156,11 +163,16 @@ export function copyFromSelection(event: ClipboardEvent): void {
   const copies = rowCopies(value.layout, value.row, viewStore.getState().secretsShown)
   const copy = copies.find(({ name }) => name === 'value')
   const secrets = copy ? [] : secretsIn(value.layout, value.row)
-  if (secrets.length > 0) say(explainRefusal(secrets))
+  const copyAnyway = (): void =>
+    rowCopies(value.layout, value.row, true)
+      .find(({ name }) => name === 'value')
+      ?.copy()
+  if (secrets.length > 0) refuseSecrets(secrets, copyAnyway)
   if (!copy) return
   event.preventDefault()
   copy.copyTo(event.clipboardData)
   say('The value is copied')
+  warnOfMasks(value.document.store.getState(), value.layout.content(value.row) ?? new Uint8Array())
 }
 
 /** Returns whether the paste was taken. A frame is handed on to the page, and a schema is left to it. */

@@ -1,12 +1,21 @@
 /** Copying bytes from a grid, and pasting into it. */
 import { formatNumber, hexText, printable, sameBytes, utf8Encode } from '../../../codec/index.ts'
+import { copyAndSay } from '../../ui/copy-text.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { say } from '../../ui/messages.ts'
 import { pasteOnPage } from '../../ui/page-paste.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { bytesInWorker, holdsFrame } from '../../workers/run-job.ts'
-import { findCopiedPart, hasBytes, rememberCopy, SAME_BYTES_NOTE, explainRefusal } from '../copy/copied-part.ts'
+import {
+  findCopiedPart,
+  hasBytes,
+  lacksAll,
+  refuseSecrets,
+  rememberCopy,
+  SAME_BYTES_NOTE,
+  warnOfMasks,
+} from '../copy/copied-part.ts'
 import type { GridEditor } from './grid-editor.ts'
 
 /** -1 if the selection is not in this grid. */
@@ -21,15 +30,18 @@ export function copyFromGrid(editor: GridEditor, data: DataTransfer): boolean {
   const row = findSelectedRow(editor)
   const range = editor.range() ?? (row < 0 ? null : { start: layout.start(row), end: layout.end(row) })
   if (!range || document.getSelection()?.isCollapsed === false) return false
-  const all = documentSecrets(editor.shown.document.store.getState(), layout)
-  const secrets = all.filter(({ start, end }) => start < range.end && end > range.start)
-  if (secrets.length > 0 && !viewStore.getState().secretsShown) say(explainRefusal(secrets))
-  else {
-    const bytes = layout.bytes.subarray(range.start, range.end)
+  const state = editor.shown.document.store.getState()
+  const secrets = documentSecrets(state, layout).filter(({ start, end }) => start < range.end && end > range.start)
+  const bytes = layout.bytes.subarray(range.start, range.end)
+  const copy = (write: (text: string) => void): void => {
     const text = (editor.mode.getState().isText ? printable(bytes) : null) ?? hexText(bytes)
-    data.setData('text/plain', text)
+    write(text)
     rememberCopy(text, bytes, layout)
+    warnOfMasks(state, bytes)
   }
+  if (secrets.length === 0 || viewStore.getState().secretsShown || lacksAll(state, layout, secrets))
+    copy((text) => data.setData('text/plain', text))
+  else refuseSecrets(secrets, () => copy((text) => void copyAndSay('The selection', text)))
   return true
 }
 

@@ -2,7 +2,6 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import type { UserEvent } from '@testing-library/user-event'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { selectionStore } from '../../document/selection.ts'
-import { openExchanges } from '../../pages/api/stored-exchange.ts'
 import {
   expectHex,
   expectValue,
@@ -15,6 +14,7 @@ import {
   row,
   textOf,
   unfold,
+  shownExchange,
 } from '../../testing/render-app.tsx'
 
 const CLIENT = 'header.clientId'
@@ -39,7 +39,7 @@ async function enterAt(user: UserEvent, path: string) {
 /** Selects the bytes of a row with Shift and the arrow key. */
 async function selectBytesOf(user: UserEvent, path: string) {
   await enterAt(user, path)
-  const { layout } = [...openExchanges.values()].at(-1)!.request.store.getState()
+  const { layout } = shownExchange().request.store.getState()
   const size = layout.end(layout.row(path)) - layout.start(layout.row(path))
   await user.keyboard(`{Shift>}${'{ArrowRight}'.repeat(size - 1)}{/Shift}`)
 }

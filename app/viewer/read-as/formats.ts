@@ -53,7 +53,7 @@ export const formatGroups = (layout: Layout, row: number): FormatGroup[] =>
 
 /** Reads the row at `path` in a format; an empty name leaves the choice to the codec. */
 export function chooseFormat(document: ByteDocument, path: string, name: string): void {
-  document.replace({ formats: withFormat(document.store.getState().formats, path, name || undefined) })
+  document.amend({ formats: withFormat(document.store.getState().formats, path, name || undefined) })
 }
 
 /** The "Read as" choices as a submenu; undefined for a row that can be read in only one way. */

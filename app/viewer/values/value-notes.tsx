@@ -83,7 +83,7 @@ export function ValueOffer() {
       title="If these bytes are a record's key or value, add their schema."
       onAdd={() => showSchemaDialog([])}
     >
-      <Button variant="line" onClick={() => document.replace({ spec: { format: 'reading:record-value' } })}>
+      <Button variant="line" onClick={() => document.amend({ spec: { format: 'reading:record-value' } })}>
         Decode as key or value
       </Button>
     </SchemaDrop>
@@ -168,7 +168,7 @@ function encodeJson(document: ByteDocument): void {
   const [fit] = findKafkaJsonFits(utf8Decode(document.store.getState().bytes))
   if (!fit) return
   const { side, apiKey, version } = fit
-  document.replace({ bytes: encodeFrame(fit), spec: { format: 'size+header+body', side, apiKey, version } })
+  document.amend({ bytes: encodeFrame(fit), spec: { format: 'size+header+body', side, apiKey, version } })
 }
 
 /** Problems with the same code, in one sentence. */

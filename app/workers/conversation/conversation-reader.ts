@@ -260,19 +260,25 @@ export class ConversationReader {
   async export(format: ExportForm, scope: ExportScope = 'list', showSecrets = false): Promise<Blob> {
     const isSingle = typeof scope === 'number'
     // A search of live traffic never ends.
-    const needsAllMatches = !isSingle && this.#phase !== 'live' && this.#shown.isFiltering
+    const needsAllMatches = !isSingle && scope !== 'messages' && this.#phase !== 'live' && this.#shown.isFiltering
     if (needsAllMatches && !(await this.#shown.finishSearch()))
       throw new Error('Nothing was saved, because the filter changed before its search had ended.')
     const { rows, all } = this.#shown
     const { list } = this.#stored
-    const listed = isSingle ? [scope] : rows.firstFrames()
+    const listed = isSingle
+      ? [scope]
+      : scope === 'messages'
+        ? all.firstFrames().filter((frame) => list.kind(frame) !== 'printed-record')
+        : rows.firstFrames()
     const exchanges = scope === 'records' ? this.records.addExchanges(listed) : listed
     const isEmpty = exchanges.length === 0 && (format !== 'pcapng' || rows.failures === 0)
     if (isEmpty) throw new Error('Nothing was saved, because the list is empty.')
     const attempts = all.failures > 0 && !isSingle ? list.connections : []
     const failures = attempts.filter(({ failure }) => failure !== undefined)
     const saved = new FactReader(list, new TopicIndex())
-    const onWarning = (warning: string): void => this.#emit({ warning })
+    const onWarning = (warning: string): void => {
+      if (scope !== 'messages') this.#emit({ warning })
+    }
     const end = all.lastFrame + 1
     const blob = await exportFrames(
       this.#stored,

@@ -224,5 +224,8 @@ export const MAX_STORED_FILE_BYTES = 50_000_000
 /** The marks of the minimap, in ascending order of severity. */
 export const MINIMAP_MARKS = ['none', 'rebalance', 'unanswered', 'error'] as const
 
-/** What is saved: the exchanges of the list, also those of the listed records, or only the one that begins with this frame. */
-export type ExportScope = 'list' | 'records' | number
+/**
+ * What is saved: the exchanges of the list; also those of the listed records; all but printed records, whatever the filter;
+ * or only the one that begins with this frame.
+ */
+export type ExportScope = 'list' | 'records' | 'messages' | number

@@ -4,7 +4,7 @@ import { MIN_FRAME_BYTES, MIN_UNSIZED_BYTES, PROOF, proofOf } from '../../input/
 import { mayBeKeyAndVersion } from '../possible-specs.ts'
 import type { FoundFrame } from './found-frame.ts'
 
-export function isMeantAsMessage({ bytes, spec, sure, foreign, printed, worst }: FoundFrame): boolean {
+export function isMeantAsMessage({ bytes, spec, sure, foreign, printed, worst }: Omit<FoundFrame, 'layout'>): boolean {
   if (foreign ?? printed) return false
   if (sure && hasHeader(spec)) return true
   // A response does not name its API, so only its size sets it apart from other bytes.

@@ -10,7 +10,7 @@ import {
   useConversationState,
 } from '../../../features/conversation/conversation-store.ts'
 import type { OpenConversation } from '../../../features/conversation/open-conversation.ts'
-import { storeFiles } from '../../../features/conversation/stored-files.ts'
+import { storeFiles } from './store-files.ts'
 import { openFiles } from '../../../features/conversation/open-files.ts'
 import { isServedByCli } from '../../../routing/cli-assets.ts'
 import { usePageCommands } from '../../../routing/page-commands.ts'
@@ -29,6 +29,7 @@ import { openFromUrl } from './open-from-url.ts'
 import { acceptInput } from '../../../features/paste/accept-input.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
 import { FileHead } from './file-head.tsx'
+import { StoredCopies } from './stored-copies.tsx'
 import { FILTER_FIELD } from './filter-field.tsx'
 import { PartitionLog } from './overview/lazy-logs.ts'
 import { Overview } from './overview/overview.tsx'
@@ -90,6 +91,7 @@ function MissingFile() {
       >
         {folder === undefined ? 'Choose the file' : 'Choose single files instead'}
       </FileButton>
+      <StoredCopies />
     </main>
   )
 }
@@ -194,7 +196,8 @@ export function CapturePage({ visit, paste }: CapturePageProps) {
   const isDone = state?.phase === 'done'
   useEffect(() => {
     const { state: now } = captureConversation.store.getState()
-    if (opened === visit && isDone && now) void storeFiles(visit.document, now)
+    if (opened === visit && isDone && now)
+      void storeFiles(visit.document, now, () => captureConversation.export('jsonl', 'messages'))
   }, [visit, opened, isDone])
   const name = state?.name
   useEffect(() => {

@@ -7,8 +7,8 @@ import {
   useConversation,
   useConversationState,
 } from '../../../features/conversation/conversation-store.ts'
-import { storeFailure } from '../../../features/conversation/stored-files.ts'
-import { describeUnstored } from '../../../features/recent/storage-note.ts'
+import { storedFiles } from './store-files.ts'
+import { describeUnstored, describeWords } from '../../../features/recent/storage-note.ts'
 import { FRONT_HREF, navigate } from '../../../routing/router.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
@@ -64,7 +64,7 @@ export function FileHead({ state, parts, source }: FileHeadProps) {
   const hasFewLogNotes = state.log !== undefined && state.remarks.length <= MAX_OPEN_NOTES
   const lacksFiles = 'unreadable-file' in state.coverage.skipped
   const files = useConversationState((open) => open.files)
-  const failure = useStore(storeFailure, (last) => (last.files === files ? last.cause : undefined))
+  const { failure, words } = useStore(storedFiles, (last) => (last.files === files ? last : undefined)) ?? {}
   const title = useRef<HTMLHeadingElement>(null)
   // The heading mounts after the page has tried to focus it, so it takes the focus itself.
   useEffect(() => {
@@ -128,10 +128,16 @@ export function FileHead({ state, parts, source }: FileHeadProps) {
       {(phase === 'done' || phase === 'stopped') && <TopicNamesNote unnamed={state.unnamedTopics} />}
       {source ??
         (!isReading && <CoverageNotes state={state} isOpen={exchanges === 0 || hasFewLogNotes || lacksFiles} />)}
-      {(hasSecrets || hasKeys) && phase === 'done' && !source && (
+      {(hasSecrets || hasKeys) && phase === 'done' && !source && !words && (
         <p className="list-note">{`Not added to recent documents: it holds ${hasKeys ? 'session keys' : 'a password or a token'}`}</p>
       )}
-      {failure && <p className="list-note">{describeUnstored(failure, false, 'Keep the file, to open it again.')}</p>}
+      {words && !failure && (
+        <p className="list-note stored-line">
+          <Phrase>{describeWords(words.hasFrames, hasSecrets)}</Phrase>
+          {words.keep && <Button onClick={words.keep}>Keep the text</Button>}
+        </p>
+      )}
+      {failure && <p className="list-note">{describeUnstored(failure, 'Keep the file, to open it again.')}</p>}
     </>
   )
 }

@@ -2,7 +2,6 @@
 import { flushSync } from 'react-dom'
 import { looksLikeSchema, type Range } from '../../../../codec/index.ts'
 import { acceptInput, withLineFeeds } from '../../../features/paste/accept-input.ts'
-import { openPaste } from '../../../features/paste/active-paste.ts'
 import type { Paste } from '../../../features/paste/paste.ts'
 import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
 import { findChange, isRetyped } from '../../../features/paste/text-change.ts'
@@ -56,10 +55,19 @@ export function placePaste(paste: Paste, box: HTMLTextAreaElement, added: string
   return true
 }
 
+/** Whether the browser has changed a box by a key. A paste, a drop or a script can bring words that the user has not read. */
+export const isKeyInput = ({ inputType = '', data }: Partial<InputEvent>): boolean =>
+  /^delete|^insertLineBreak|Composition/.test(inputType) || (inputType === 'insertText' && (data?.length ?? 0) <= 2)
+
 /** Reads the box's new text. `replaced` is what an insertion has replaced of the old one. */
-export function changeText(paste: Paste, text: string, replaced?: Range): void {
+export function changeText(paste: Paste, text: string, isTyped: boolean, replaced?: Range): void {
   const before = paste.showText().text
-  paste.change({ input: text, pasted: findPasted(before, text, replaced), isKeystroke: isRetyped(before, text) })
+  const pasted = findPasted(before, text, replaced)
+  const added = replaced
+    ? { start: replaced.start, end: replaced.end + text.length - before.length }
+    : findChange(before, text)
+  const foreign = isTyped ? undefined : pasted === 'all' ? pasted : added
+  paste.change({ input: text, pasted, foreign, isKeystroke: isRetyped(before, text) })
 }
 
 function findPasted(before: string, text: string, replaced: Range | undefined): Range | 'all' | undefined {
@@ -100,7 +108,10 @@ export function keepFocusThroughSteps({ history }: Paste): () => void {
 function insertText(paste: Paste, added: string, start: number): void {
   const { text } = paste.showText()
   const pasted = { start, end: start + added.length }
-  changeBox(() => paste.change({ input: text.slice(0, start) + added + text.slice(start), pasted }), pasted.end)
+  changeBox(
+    () => paste.change({ input: text.slice(0, start) + added + text.slice(start), pasted, foreign: pasted }),
+    pasted.end,
+  )
 }
 
 export function appendLines(paste: Paste, lines: string): void {
@@ -109,14 +120,12 @@ export function appendLines(paste: Paste, lines: string): void {
 }
 
 /**
- * Opens files. One that holds bytes or a text replaces the box's text, as a step that can be undone. Edits would not
- * survive that and a reload, so beside them it becomes a new paste.
+ * Opens files. One that holds bytes or a text replaces the box's text, as a step that can be undone.
  */
 export function replaceByFiles(paste: Paste, files: readonly File[]): Promise<void> {
   return acceptInput(files, (input) => {
     viewStore.getState().openDialog(null)
-    if (paste.hasEdits()) openPaste(input)
-    else paste.change({ input, pasted: 'all' })
+    paste.change({ input, pasted: 'all', foreign: 'all' })
   })
 }
 

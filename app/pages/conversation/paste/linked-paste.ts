@@ -45,7 +45,7 @@ function splitPair({ form, text }: BytesInUrl): string[] | undefined {
 export function showLink(paste: Paste): void {
   const [link, query] = [findUrlBytes(), new URLSearchParams(currentUrl().search)]
   if (!link) return
-  const input = { status: 'reading', text: link.text, linkedForm: link.form } as const
+  const input = { status: 'reading', text: link.text, linkedForm: link.form, unjudged: 'all' } as const
   paste.restore(input, (frames) => void applyQuery(paste, query, frames))
 }
 
@@ -104,14 +104,16 @@ async function searchSpec(stated: Partial<FrameSpec>, frame: FoundFrame): Promis
   return bareSpec(isFramed(spec) || !namesVersion ? spec : { format: 'size+header+body', side: 'response', ...stated })
 }
 
-/** Takes a link's bytes out of the URL once the page shows something else. Returns a cleanup function. */
+/** Takes a link's bytes out of the URL once the page shows something else, or has found a secret in them. Returns a cleanup function. */
 export function dropLinkOnChange(paste: Paste): () => void {
   const { store } = paste.history
   const check = (): void => {
     const link = findUrlBytes()
-    if (!link || (!store.getState().canUndo && link.text === paste.state.text)) return
+    const hasSecret = paste.documents.secrecyOf(paste.state.found) === 'secret'
+    if (!link || (!store.getState().canUndo && link.text === paste.state.text && !hasSecret)) return
     replaceUrl({ pathname: rootUrl.pathname + PASTE_HREF, hash: '', ...(!namesConversation() && { search: '' }) })
   }
   check()
-  return store.subscribe(check)
+  const stops = [store.subscribe(check), paste.store.subscribe((now, before) => now.found === before.found || check())]
+  return () => stops.forEach((stop) => stop())
 }

@@ -1,6 +1,7 @@
 /** Opens a paste as a conversation. It is the same document as its text, under a URL that names a tab or a finding. */
 import { isInputProblem, sameBytes } from '../../../../codec/index.ts'
 import type { ByteDocument } from '../../../document/byte-document.ts'
+import { activePaste } from '../../../features/paste/active-paste.ts'
 import type { Paste, Pasted } from '../../../features/paste/paste.ts'
 import { storedDocumentHref } from '../../../features/recent/open-documents.ts'
 import { currentEntry, currentUrl } from '../../../routing/browser-history.ts'
@@ -10,6 +11,7 @@ import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { showFiles } from '../capture/open-from-url.ts'
 import { isLog } from './describe-paste.ts'
 import { namesConversation } from './linked-paste.ts'
+import { openPastes } from './sync-paste.ts'
 
 export const isConversation = ({ found }: Pick<Pasted, 'found'>): boolean =>
   found !== null && found.items.filter(({ kind }) => kind === 'frame').length > 1
@@ -20,7 +22,8 @@ function goTo(query: string): void {
   const isServed = /[?&]serve\b/.test(search)
   const href = isServed ? `./?serve${query.replace('?', '&')}` : PASTE_HREF + query
   const isLinked = findBytesInUrl(hash) !== undefined
-  navigate(storedDocumentHref(href, currentEntry()!.document!) + (isLinked ? hash : ''))
+  const { name } = openPastes.pageOf(activePaste.getState().paste!).status.getState()
+  navigate(storedDocumentHref(href, name ?? currentEntry()!.document!) + (isLinked ? hash : ''))
 }
 
 export const goToText = (): void => goTo('')

@@ -10,6 +10,7 @@ import { navigate, PASTE_HREF } from '../../../routing/router.ts'
 import { Button } from '../../../ui/button.tsx'
 import { FileButton } from '../../../ui/file-button.tsx'
 import { Icon } from '../../../ui/icons.tsx'
+import { loadCode } from '../../../ui/load-code.ts'
 import { Phrase } from '../../../ui/phrase.tsx'
 import type { FoundFrame, InputResult } from '../../../workers/paste-types.ts'
 import { OtherCandidates } from '../other-candidates.tsx'
@@ -18,7 +19,6 @@ import { ClientChoice, useChosenClient } from './errors/client-choice.tsx'
 import { replaceByFiles } from './insert-text.ts'
 import { isLinkedSpec } from './linked-paste.ts'
 import { goToConversation, isConversation } from './open-conversation.ts'
-import { updateText } from './update-text.ts'
 import './paste-head.css'
 
 interface PasteHeadProps {
@@ -57,7 +57,10 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
     paste.change({ part: null, form: null })
     showPasteBox()
   }
-  const writeBack = (): void => void updateText(paste).then(showPasteBox)
+  const writeBack = async (): Promise<void> => {
+    await (await loadCode(() => import('./update-text.ts'), 'Update text')).updateText(paste)
+    showPasteBox()
+  }
   return (
     <div className="paste-head">
       <h1 tabIndex={-1} translate={shown?.found ? 'no' : undefined}>
@@ -81,7 +84,11 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
       <div className="paste-actions">
         {/* Not for a tool's records: hex would lose everything but their keys and values. */}
         {isOutdated && !frames.some(({ printed }) => printed) && (
-          <Button variant="line" title="Writes the frames into the text as hex, with your edits" onClick={writeBack}>
+          <Button
+            variant="line"
+            title="Writes the frames into the text as hex, with your edits"
+            onClick={() => void writeBack()}
+          >
             Update text
           </Button>
         )}

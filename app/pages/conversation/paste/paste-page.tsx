@@ -24,7 +24,8 @@ import { goToConversation, isConversation, openConversation } from './open-conve
 import { PasteHead } from './paste-head.tsx'
 import { BoxFoot, Introduction, StartingPoints } from './paste-start.tsx'
 import { SelectedFrame } from './selected-frame.tsx'
-import { pasteOf, startsEmpty, syncPaste, useUnstoredNote } from './stored-paste.ts'
+import { PasteStorageNotice, StorageLine } from './storage-line.tsx'
+import { pasteOf, startsEmpty, syncPaste } from './sync-paste.ts'
 import { TextEditor } from './text-editor.tsx'
 import { TextWithoutBytes } from './text-without-bytes.tsx'
 import { forgetOldAnnouncements } from './use-announcement.ts'
@@ -173,9 +174,10 @@ function TextView({ lacksText, isTyping }: TextViewProps) {
             This URL names a view of a pasted text that this browser does not have. Paste the text to continue.
           </p>
         )}
-        <TextEditor shown={shown} item={item} faults={faults.store} isTyping={isTyping}>
+        <TextEditor shown={shown} item={item} faults={faults.store}>
           {isEmpty && <BoxFoot />}
         </TextEditor>
+        <StorageLine className="is-below-text" />
         {found && item && hasList(found) && <ItemList shown={shown} selected={item} />}
         <Notes showsBytes={item?.kind !== 'error'} />
         {isEmpty && <StartingPoints />}
@@ -204,7 +206,6 @@ function TextView({ lacksText, isTyping }: TextViewProps) {
 
 function Notes({ showsBytes }: { readonly showsBytes: boolean }) {
   const paste = usePaste()
-  const unstored = useUnstoredNote()
   const hasDiscarded = usePasteState(({ discarded }) => discarded !== undefined)
   const undo = (): void => {
     paste.undoDiscarding()
@@ -214,14 +215,14 @@ function Notes({ showsBytes }: { readonly showsBytes: boolean }) {
     <div id="paste-found" className="paste-found" aria-live="polite">
       {hasDiscarded && (
         <p className="paste-line">
-          Changing the text discarded your edits to a frame.
+          A frame that you edited is no longer in the text. Recent documents keeps it.
           <Button variant="line" onClick={undo}>
             Undo text change
           </Button>
         </p>
       )}
       <InputNotes showsBytes={showsBytes} />
-      {unstored && <p className="paste-note">{unstored}</p>}
+      <PasteStorageNotice />
     </div>
   )
 }

@@ -1,26 +1,34 @@
 /** The edits of a stored paste. Its text is read again when it is opened, and another release may find other frames. */
 import { crc32c, hexText, sameBytes } from '../../../../codec/index.ts'
-import type { DocumentSource } from '../../../document/source.ts'
+import { type DocumentSource, type Formats, formatsOf } from '../../../document/source.ts'
+import { readFrame, type StoredFrame } from '../../../document/stored-frames.ts'
 import type { Paste } from '../../../features/paste/paste.ts'
 import { warn } from '../../../ui/messages.ts'
 import { save } from '../../../ui/save-bytes.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { appendLines } from './insert-text.ts'
 
-export interface EditedFrame extends DocumentSource {
+export interface EditedFrame extends StoredFrame {
   readonly index: number
   /** A checksum of the bytes that were pasted. */
   readonly found: number
 }
 
-export const listEdits = ({ documents }: Paste, frames: readonly FoundFrame[]): EditedFrame[] =>
-  frames.flatMap((frame, index) => {
-    const source = documents.find(frame)?.source()
-    const isEdited = source && (source.bytes !== frame.bytes || source.spec !== frame.spec || source.formats.size > 0)
-    return isEdited ? { ...source, index, found: crc32c(frame.bytes) } : []
-  })
+/** Whether a record has to say more about a frame than its text does. */
+export const isChanged = (
+  frame: FoundFrame,
+  { bytes, spec, formats, unedited, maskedLengths }: DocumentSource,
+): boolean =>
+  bytes !== frame.bytes ||
+  spec !== frame.spec ||
+  unedited !== undefined ||
+  maskedLengths !== undefined ||
+  !isSameFormats(formats, formatsOf(frame))
 
-/** Gives the frames their edits, as one undo step. Returns the index that each edited frame has now, by its stored one. */
+const isSameFormats = (a: Formats, b: Formats): boolean =>
+  a.size === b.size && [...a].every(([path, name]) => b.get(path) === name)
+
+/** Gives the frames their edits, without an undo step. Returns the index that each edited frame has now, by its stored one. */
 export function applyEdits(
   paste: Paste,
   edits: readonly EditedFrame[],
@@ -40,10 +48,10 @@ export function applyEdits(
       shift = place - index
       places.set(index, place)
       const document = paste.documents.of(frames[place]!)
-      const { bytes } = document.source()
-      // Without other bytes, it only says how the frame is read, as a link does.
-      if (sameBytes(source.bytes, bytes)) document.restore({ ...source, bytes })
-      else document.replace(source)
+      const { bytes, spec } = document.source()
+      // Without other bytes, it only says how the frame is read. Releases up to 2.0.0 do not store `unedited`.
+      const isAsFound = sameBytes(source.bytes, bytes)
+      document.restore(readFrame(isAsFound ? { ...source, bytes } : { unedited: { bytes, spec }, ...source }))
     }
   })
   return places

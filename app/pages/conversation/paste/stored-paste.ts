@@ -1,181 +1,193 @@
-/** Preserves a paste and its edits: in memory while the user visits other pages, and in the browser's storage. */
-import { useStore } from 'zustand'
-import { formatNumber, formatQuantity, specLabel, sumOf, visibleText } from '../../../../codec/index.ts'
-import { createAutosave, type DocumentSnapshot } from '../../../document/autosave.ts'
+/**
+ * A paste as a stored document. Its frames and their edits are always stored, with secrets masked. Its text is:
+ *
+ *     typed, approved, or only bytes  ->  in the record
+ *     pasted                          ->  in this tab only (tab-texts.ts); the record has the frames as its text
+ *     hidden, as it has a secret      ->  nowhere
+ */
+import { crc32c, formatNumber, formatQuantity, specLabel, sumOf, visibleText } from '../../../../codec/index.ts'
+import type { DocumentSnapshot, Draft } from '../../../document/autosave.ts'
+import type { DocumentState } from '../../../document/byte-document.ts'
+import type { DocumentToken } from '../../../document/document-token.ts'
+import type { PageModel, Shown } from '../../../document/open-pages.ts'
 import { selectionStore } from '../../../document/selection.ts'
-import { claimDocument, storedDocuments } from '../../../features/recent/site-storage.ts'
-import { renameDocument } from '../../../features/recent/open-documents.ts'
-import { describeUnstored } from '../../../features/recent/storage-note.ts'
-import { activate } from '../../../features/paste/active-paste.ts'
+import { formatsOf } from '../../../document/source.ts'
+import type { StoredDocument } from '../../../document/stored-documents.ts'
+import { FrameWriter, listParts } from '../../../document/stored-frames.ts'
 import { findSelectedItem } from '../../../features/paste/paste-items.ts'
-import { Paste, type Pasted, usePaste, usePasteState } from '../../../features/paste/paste.ts'
-import { reloadSample } from '../../../features/paste/samples.ts'
-import { isRetyped } from '../../../features/paste/text-change.ts'
-import { PASTE_HREF, type Visit } from '../../../routing/router.ts'
+import type { Paste, Pasted } from '../../../features/paste/paste.ts'
+import { mayKeepText } from '../../../features/paste/keeping.ts'
+import { PASTE_HREF } from '../../../routing/router.ts'
 import { foreignProtocolName } from '../../../text/foreign-protocol.ts'
-import { flushWrites } from '../../../ui/flush-writes.ts'
 import { countRecords, type FoundFrame, type InputResult } from '../../../workers/paste-types.ts'
-import { dropLinkOnChange, findUrlBytes, showLink } from './linked-paste.ts'
-import { applyEdits, type EditedFrame, listEdits, rescueEdits } from './stored-edits.ts'
+import { writeFrames } from './frames-as-text.ts'
+import { applyEdits, type EditedFrame, isChanged, rescueEdits } from './stored-edits.ts'
+import { MAX_TAB_TEXT_LENGTH, TabText } from './tab-texts.ts'
 
 /** Since version 2, a text is a string. Before, it was a Blob, which WebKit's private windows do not store. */
 const VERSION = 2
 
-interface StoredPaste extends Pick<Pasted, 'form' | 'selected'> {
-  /** Absent up to release 1.4.0. */
+export interface PasteView extends Pick<Pasted, 'selected'> {
+  readonly selectedError?: Pasted['selectedError']
+  /** The path of the selected field of the selected frame. */
+  readonly field?: string | undefined
+}
+
+/** Its property names must not change. The optional ones are absent in what earlier releases stored. */
+interface StoredPaste extends Pick<Pasted, 'form'>, PasteView {
   readonly version?: number
   /** The text or the file that was pasted; or one frame, which comes from the page of an API. */
   readonly input: string | Blob | FoundFrame
   readonly edited: readonly EditedFrame[]
-  /** Absent in what earlier releases stored. */
   readonly part?: Pasted['part']
   readonly linkedForm?: Pasted['linkedForm']
-  readonly selectedError?: Pasted['selectedError']
-  readonly field?: OpenPaste['field']
+  /** Set if `input` has only the frames of what was pasted. */
+  readonly derived?: { readonly tabText?: string | undefined }
 }
 
-interface OpenPaste {
-  readonly paste: Paste
-  /** The path of the selected field of the selected frame. */
-  field?: string | undefined
-  readonly autosave: () => void
+/** A frame, and its document's state if it has one. */
+type Frame = readonly [FoundFrame, DocumentState | undefined]
+
+const tabTexts = new WeakMap<DocumentToken, TabText<StoredPaste>>()
+
+function tabTextOf(document: DocumentToken): TabText<StoredPaste> {
+  if (!tabTexts.has(document)) tabTexts.set(document, new TabText())
+  return tabTexts.get(document)!
 }
 
-/** The pastes of this tab, by document id. */
-const open = new Map<string, OpenPaste>()
+export const describePaste = (paste: Paste): PageModel => ({
+  history: paste.history,
+  document: () => paste.state.document,
+  subscribe: (listener) => paste.store.subscribe(listener),
+  draft: () => createDraft(paste),
+  show: (stored, isFirst) => showStored(paste, stored, isFirst),
+})
 
-export const pasteOf = ({ document, handover }: Visit): Paste =>
-  open.get(document)?.paste ?? (handover.paste instanceof Paste ? handover.paste : new Paste())
+/** Where a text that is read can be kept. */
+export function placeText(paste: Paste, { text, keeping, found }: Pasted = paste.state): 'record' | 'tab' | 'none' {
+  if (!found) return 'none'
+  if (mayKeepText(keeping, found) && !paste.documents.hasSecretEdits(found)) return 'record'
+  return text === '' || text.length > MAX_TAB_TEXT_LENGTH || paste.documents.secrecyOf(found) ? 'none' : 'tab'
+}
 
-/**
- * Opens the paste of a visit, and stores it after each change. `onReady` is called once it is known what to show,
- * and `onRead` once that is read and has its edits. Returns a cleanup function.
- */
-export function syncPaste(paste: Paste, visit: Visit, onReady: () => void, onRead: () => void): () => void {
-  const { document, isReturn, handover } = visit
-  const known = open.get(document)
-  const visiting = new AbortController()
-  const { signal } = visiting
-  const stops: (() => void)[] = []
-  const autosave = (readAt?: number): void => {
-    if (signal.aborted) return
-    stops.push(saveSelectedField(known ?? createOpenPaste(paste, document, readAt)), dropLinkOnChange(paste))
-    if (isReturn) reloadSample(paste.state.text)
-    void paste.settled().then(() => signal.aborted || onRead())
+function createDraft(paste: Paste): Draft | undefined {
+  const pasted = paste.source()
+  const { text, file, form, part, keeping, found, status, document } = pasted
+  // Until a text is read, its secrets are not known.
+  if (status !== 'read' && status !== 'empty') return undefined
+  // While a byte is half typed, the edits of its frame are only in the last record.
+  const { lastRead } = paste.state
+  const awaitsFrames = found?.items.length === 0 && lastRead?.document === document && paste.hasEdits(lastRead)
+  if (awaitsFrames && (placeText(paste) !== 'record' || paste.showText(lastRead).outdated.length > 0)) return undefined
+  const frames = (found?.frames ?? []).map((frame): Frame => [frame, paste.documents.find(frame)?.store.getState()])
+  const changed = frames.flatMap(([frame, state]) => (state && isChanged(frame, state) ? listParts(state) : []))
+  const hasEdits = paste.hasEdits(pasted)
+  return {
+    parts: [text, file, form, part, keeping, ...changed],
+    isNeeded: found !== null,
+    snapshot() {
+      const view = paste.state.found === found ? readView(paste) : pasted
+      return writePaste({ ...pasted, ...view }, frames, placeText(paste, pasted), hasEdits)
+    },
   }
-  if (known && isReturn) paste.reopen()
-  if (!known && !isReturn && !handover.paste) showLink(paste)
-  activate(paste)
-  if (known || !isReturn) {
-    selectField(paste, known?.field)
-    autosave()
-    onReady()
-  } else void restorePaste(paste, document, onReady, signal).then(autosave)
-  return () => {
-    visiting.abort()
-    for (const stop of stops) stop()
+}
+
+export function readView({ state, documents }: Paste): PasteView {
+  const { found, selected, selectedError } = state
+  const [frame, field] = [found?.frames[selected], selectionStore.getState().selected]
+  const isOwn = frame && field?.document === documents.find(frame)?.id
+  return { selected, selectedError, field: isOwn ? field?.path : undefined }
+}
+
+export function showView(paste: Paste, { selected, selectedError = null, field }: PasteView): void {
+  const { found } = paste.state
+  if (!found) return
+  if (findSelectedItem(found.items, { selected, selectedError })) paste.select(selected, selectedError)
+  const frame = found.frames[paste.state.selected]
+  if (frame && field !== undefined) selectionStore.getState().select(paste.documents.of(frame).id, field, 'page')
+}
+
+function writePaste(
+  pasted: Pasted & PasteView,
+  frames: readonly Frame[],
+  place: ReturnType<typeof placeText>,
+  hasEdits: boolean,
+): DocumentSnapshot {
+  const { text, file, form, linkedForm, part, found, selected, selectedError, field, document } = pasted
+  const writer = new FrameWriter()
+  const writeWhole = (into: FrameWriter): StoredPaste => {
+    const edited = frames.flatMap(([frame, state], index) =>
+      state && isChanged(frame, state) ? { ...into.write(state), index, found: crc32c(frame.bytes) } : [],
+    )
+    const input = file ?? (text === '' ? frames[0]![0] : text)
+    return { version: VERSION, input, form, linkedForm, part, selected, selectedError, field, edited }
   }
-}
-
-/** What the page says if the paste is not stored; otherwise empty. */
-export function useUnstoredNote(): string {
-  const paste = usePaste()
-  const hasSecrets = usePasteState(({ found }) => paste.documents.secrecyOf(found) === 'secret')
-  const remedy = usePasteState(({ text }) =>
-    text === '' ? 'To keep it, choose Share.' : 'To keep it, copy the text, or choose Share for a frame.',
-  )
-  return describeUnstored(useStore(paste.saved), hasSecrets, remedy)
-}
-
-/** Whether the visit shows what the prerendered page does. */
-export const startsEmpty = ({ id, isReturn, handover }: Visit): boolean =>
-  id === 0 && !isReturn && !handover.paste && !findUrlBytes()
-
-/** The selection belongs to the page, so it is followed only during a visit. Returns a cleanup function. */
-function saveSelectedField(one: OpenPaste): () => void {
-  const { paste } = one
-  const save = (): void => {
-    const field = findSelectedField(paste)
-    if (field === one.field || !isSettled(paste.state)) return
-    one.field = field
-    one.autosave()
-  }
-  const stops = [paste.store.subscribe(save), selectionStore.subscribe(save)]
-  return () => stops.forEach((stop) => stop())
-}
-
-/** Until a text is read, its secrets are not known. */
-const isSettled = ({ status }: Pasted): boolean => status === 'read' || status === 'empty'
-
-const STORED_KEYS = ['found', 'selected', 'selectedError', 'revision'] as const
-
-function findSelectedField({ state, documents }: Paste): string | undefined {
-  const [frame, field] = [state.found?.frames[state.selected], selectionStore.getState().selected]
-  return frame && field?.document === documents.find(frame)?.id ? field?.path : undefined
-}
-
-function selectField({ state, documents }: Paste, path: string | undefined): void {
-  const frame = state.found?.frames[state.selected]
-  if (frame && path !== undefined) selectionStore.getState().select(documents.of(frame).id, path, 'page')
-}
-
-function createOpenPaste(paste: Paste, first: string, readAt: number | undefined): OpenPaste {
-  let settled = paste.state
-  const one: OpenPaste = {
-    paste,
-    field: findSelectedField(paste),
-    autosave: createAutosave(first, {
-      documents: storedDocuments,
-      ...(readAt !== undefined && { readAt }),
-      claim: claimDocument,
-      draft: () => createSnapshot(one, settled),
-      rename() {
-        const document = renameDocument(first)
-        open.set(document, one)
-        return document
-      },
-      onWritten: (result) => paste.saved.setState(result),
-    }),
-  }
-  paste.store.subscribe((now) => {
-    if (!isSettled(now) || STORED_KEYS.every((key) => now[key] === settled[key])) return
-    const isPasted = settled.found === null || (settled.text !== now.text && !isRetyped(settled.text, now.text))
-    settled = now
-    one.autosave()
-    // A reload can come at once, and browsers do not wait for a write that begins then.
-    if (isPasted) setTimeout(() => void flushWrites())
-  })
-  open.set(first, one)
-  if (readAt === undefined) one.autosave()
-  return one
-}
-
-/** The snapshot to store: null if nothing was read, `secret` if it must not be stored. */
-function createSnapshot({ paste, field }: OpenPaste, pasted: Pasted): DocumentSnapshot | null | 'secret' {
-  const { text, file, form, linkedForm, part, found, selected, selectedError, status } = pasted
-  if (!paste.documents.mayBeStored(found)) return 'secret'
-  if (!found || status !== 'read') return null
-  const { frames } = found
-  const edited = listEdits(paste, frames)
-  const input = file ?? (text === '' ? frames[0]! : text)
-  const content: StoredPaste = {
-    version: VERSION,
-    input,
-    form,
-    linkedForm,
-    part,
-    selected,
-    selectedError,
-    field,
-    edited,
-  }
+  if (place !== 'tab') tabTextOf(document).remove()
+  const tabText = place === 'tab' ? tabTextOf(document).write(writeWhole(new FrameWriter())) : undefined
+  const kept = place === 'record' ? [] : listKept(frames)
+  const content =
+    place === 'record' ? writeWhole(writer) : { ...writeDerived(kept, writer, pasted), derived: { tabText } }
+  const { size, values, isMasked } = writer.describe(hasEdits)
+  const isUnlisted = place !== 'record' && kept.length === 0
+  const about = place === 'record' ? describeContent(found!) : describeFrames(kept)
   return {
     href: PASTE_HREF,
-    title: frames.length > 0 ? 'Pasted bytes' : 'Pasted text',
-    about: describeContent(found),
-    size: measureInput(input) + sumOf(edited, ({ bytes }) => bytes.length),
-    kind: paste.hasEdits(pasted) ? 'edited' : file ? 'file' : 'paste',
+    title: place !== 'record' || frames.length > 0 ? 'Pasted bytes' : 'Pasted text',
+    about,
+    size:
+      measureInput(content.input) + (place === 'record' ? size : sumOf(content.edited, ({ bytes }) => bytes.length)),
+    kind: hasEdits && !isUnlisted ? 'edited' : file ? 'file' : 'paste',
+    values,
+    isMasked,
+    isUnlisted,
     content,
+  }
+}
+
+/** What counts as words is stored once it is edited, and a record then with both its key and its value. */
+function listKept(frames: readonly Frame[]): Frame[] {
+  const isEdited = ([frame, state]: Frame): boolean =>
+    state !== undefined && (state.unedited !== undefined || state.bytes !== frame.bytes)
+  const editedRecords = new Set(frames.filter(isEdited).map(([frame]) => frame.printed?.record ?? frame))
+  return frames.filter(
+    ([frame, state]) =>
+      (state ?? frame).bytes.length > 0 && (editedRecords.has(frame.printed?.record ?? frame) || !frame.isWords),
+  )
+}
+
+/** The text has the edits, so that they cannot be lost if a later release finds other frames in it. */
+function writeDerived(frames: readonly Frame[], writer: FrameWriter, pasted: Pasted & PasteView): StoredPaste {
+  const kept = frames.map(([frame, state]) => {
+    const source = { bytes: frame.bytes, spec: frame.spec, formats: formatsOf(frame) }
+    // A long log has many frames, and the worker has judged them.
+    const isPlain = !frame.hasSecrets && (!state || !isChanged(frame, state))
+    // The user may have edited a password out of words.
+    const own =
+      state?.unedited && frame.isWords ? { ...state, unedited: { ...state.unedited, bytes: new Uint8Array() } } : state
+    return { frame, source: isPlain ? source : writer.write(own ?? source), isPlain }
+  })
+  const isFile = pasted.file !== null
+  const input = isFile
+    ? new File(
+        kept.map(({ source }) => new Uint8Array(source.bytes)),
+        'Masked bytes',
+      )
+    : writeFrames(kept)
+  const isJson = typeof input === 'string' && input.startsWith('{')
+  // Hex does not say of which API a response is. The checksum is that of masked bytes, or it would confirm a guess.
+  const edited = kept.flatMap(({ frame, source, isPlain }, index) =>
+    isPlain && (isJson || frame.spec.side === 'request' || frame.partner !== undefined)
+      ? []
+      : { ...source, index, found: crc32c(source.bytes) },
+  )
+  const selected = kept.findIndex(({ frame }) => frame === pasted.found?.frames[pasted.selected])
+  return {
+    version: VERSION,
+    input,
+    form: null,
+    edited,
+    selected: Math.max(0, selected),
+    field: selected < 0 ? undefined : pasted.field,
   }
 }
 
@@ -186,69 +198,64 @@ function measureInput(input: StoredPaste['input']): number {
 
 function describeContent({ frames, items, explanation }: InputResult): string {
   const [first] = frames
-  if (first?.printed) return describeRecords(frames)
+  if (first?.printed) {
+    const { topic } = first.printed.record
+    const count = formatQuantity(countRecords(frames.filter(({ printed }) => printed)), 'record')
+    return topic ? `${count} of ${visibleText(topic)}` : count
+  }
   const name = first ? nameFrame(first) : (explanation?.answers[0]?.name ?? 'No bytes')
-  const others = (frames.length || items.length) - 1
-  return others > 0 ? `${name} and ${formatNumber(others)} more` : name
+  return withOthers(name, (frames.length || items.length) - 1)
 }
+
+/** A record's topic is a word of the text. */
+function describeFrames(kept: readonly Frame[]): string {
+  const frames = kept.map(([frame]) => frame)
+  if (!frames[0]) return ''
+  return frames[0].printed
+    ? formatQuantity(countRecords(frames), 'record')
+    : withOthers(nameFrame(frames[0]), frames.length - 1)
+}
+
+const withOthers = (name: string, count: number): string =>
+  count > 0 ? `${name} and ${formatNumber(count)} more` : name
 
 const nameFrame = ({ foreign, spec }: FoundFrame): string => (foreign ? foreignProtocolName(foreign) : specLabel(spec))
 
-function describeRecords(frames: readonly FoundFrame[]): string {
-  const topic = frames[0]!.printed?.record.topic
-  return (
-    formatQuantity(countRecords(frames.filter(({ printed }) => printed)), 'record') +
-    (topic ? ` of ${visibleText(topic)}` : '')
-  )
-}
-
-/** Restores the stored paste on a return visit. Resolves to the time of its last change. */
-async function restorePaste(
-  paste: Paste,
-  document: string,
-  onReady: () => void,
-  signal: AbortSignal,
-): Promise<number | undefined> {
-  const stored = await storedDocuments.read(document)
-  const hasLeft = (): boolean => signal.aborted
-  if (hasLeft()) return undefined
-  const content = stored && parseStoredPaste(stored.content)
-  // Meanwhile the user may have pasted something else.
-  if (!content || paste.state.status !== 'empty') {
-    if (paste.state.status === 'empty') showLink(paste)
-    onReady()
-    return undefined
-  }
-  const { input, form, linkedForm = null, part = null } = content
-  const start = { status: 'reading', form, isEdited: stored.info.kind === 'edited' } as const
-  const restoreText = (text: string): void => paste.restore({ ...start, linkedForm, part, text })
-  if (typeof input === 'string') restoreText(input)
+async function showStored(paste: Paste, { info, content }: StoredDocument, isFirst: boolean): Promise<Shown> {
+  const record = parseStoredPaste(content)
+  // While the storage was read, the user may have pasted something else.
+  if (!record || (isFirst && paste.state.status !== 'empty')) return 'failed'
+  const { document } = paste.state
+  const id = record.derived?.tabText
+  const inTab = id === undefined ? undefined : tabTextOf(document).read(id)
+  const stored = inTab?.content ?? record
+  const { input, form, linkedForm = null, part = null, edited } = stored
+  // Whatever is in a record was allowed there, whatever it looks like.
+  const keeping = inTab ? 'no' : 'approved'
+  const start = { status: input === '' ? 'empty' : 'reading', form, keeping, isEdited: info.kind === 'edited' } as const
+  if (typeof input === 'string') paste.load({ ...start, linkedForm, part, text: input })
   else if (!(input instanceof Blob)) paste.restoreFrame(input, start.isEdited)
-  else if (input instanceof File) paste.restore({ ...start, file: input })
-  else restoreText(await input.text())
-  onReady()
+  else if (input instanceof File) paste.load({ ...start, file: input })
+  else paste.load({ ...start, linkedForm, part, text: await input.text() })
   const { text } = paste.state
   await paste.settled()
-  if (!hasLeft()) restoreView(paste, content, text)
-  return stored.info.changedAt
-}
-
-/** Gives the frames of a stored `text` their edits and the selection, once it is read. */
-function restoreView(
-  paste: Paste,
-  { edited, selectedError = null, field, ...stored }: StoredPaste,
-  text: string,
-): void {
-  const { found, text: now } = paste.state
-  if (!found) return
+  const { found } = paste.state
+  if (paste.state.document !== document) return 'whole'
+  if (!found) return input === '' ? 'whole' : 'failed'
   const places = applyEdits(paste, edited, found.frames)
   // What was pasted meanwhile stays selected.
-  if (now !== text) return
-  const selection = { selected: places.get(stored.selected) ?? stored.selected, selectedError }
-  if (findSelectedItem(found.items, selection)) paste.select(selection.selected, selectedError)
-  selectField(paste, field)
-  const unplaced = edited.filter(({ index }) => !places.has(index))
-  rescueEdits(paste, unplaced, found.frames)
+  if (paste.state.text !== text) return 'changed'
+  paste.history.clear()
+  if (paste.state.keeping === 'approved' && mayKeepText('typed', found)) paste.keepText()
+  showView(paste, { ...stored, selected: places.get(stored.selected) ?? stored.selected })
+  if (!stored.derived)
+    rescueEdits(
+      paste,
+      edited.filter(({ index }) => !places.has(index)),
+      found.frames,
+    )
+  if (!record.derived && placeText(paste) !== 'record') return 'apart'
+  return inTab?.isAhead ? 'changed' : 'whole'
 }
 
 /** Validates stored content; undefined if it has another shape, as from another release. */

@@ -92,7 +92,7 @@ it('keeps edits while their frame is unchanged, and restores those that are disc
 it('keeps a chosen API while a frame is retyped', async () => {
   await type('0000000a 00000007 00000000 0000')
   const spec = { format: 'size+header+body', side: 'response', apiKey: 26, version: 1 } as const
-  paste.documents.of(shownFrame()).replace({ spec })
+  paste.documents.of(shownFrame()).amend({ spec })
   await type('0000000a 00000007 00000000 0010')
   expect(paste.documents.of(shownFrame()).store.getState().spec).toEqual(spec)
 })

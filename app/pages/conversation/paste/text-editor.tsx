@@ -32,7 +32,7 @@ import { useView } from '../../../ui/view-store.ts'
 import { type InputResult, MAX_MARKED_TEXT, type PasteItem } from '../../../workers/paste-types.ts'
 import { readInWorker } from '../../../workers/run-job.ts'
 import { hasList } from './describe-paste.ts'
-import { changeText, findBox, placePaste, undoInBox } from './insert-text.ts'
+import { changeText, findBox, isKeyInput, placePaste, undoInBox } from './insert-text.ts'
 import { layoutInText, MarkedText } from './marked-text.tsx'
 import { byteAtCharacter } from './text-ranges.ts'
 import './text-editor.css'
@@ -43,13 +43,11 @@ interface TextEditorProps {
   readonly item: PasteItem | undefined
   /** The frames on screen that have a fault. A store, so that a new verdict draws only the text again. */
   readonly faults: StoreApi<readonly ShownBytes[]>
-  /** Whether the user was typing in another page's box. */
-  readonly isTyping: boolean
   /** Shown inside the box, below the text. */
   readonly children: ReactNode
 }
 
-export function TextEditor({ shown, item, faults, isTyping, children }: TextEditorProps) {
+export function TextEditor({ shown, item, faults, children }: TextEditorProps) {
   const paste = usePaste()
   const faulty = useStore(faults)
   const inBox = paste.showText(usePasteState((state) => state))
@@ -60,8 +58,7 @@ export function TextEditor({ shown, item, faults, isTyping, children }: TextEdit
   const secrecy = usePasteState(({ found }) => paste.documents.secrecyOf(found))
   const secretsShown = useView((view) => view.secretsShown)
   const typed = usePasteState((state) => state.text)
-  const [revealed, setRevealed] = useState(isTyping ? typed : undefined)
-  const isRevealed = revealed === typed
+  const isRevealed = usePasteState(({ revealed }) => revealed === typed)
   const [isOpen, setOpen] = useState(isRevealed)
   const [isJustPasted, setJustPasted] = useState(!isRevealed)
   const selection = useTextSelection()
@@ -78,7 +75,7 @@ export function TextEditor({ shown, item, faults, isTyping, children }: TextEdit
           variant="line"
           ref={takeLostFocus}
           onKeyDown={(event) => undoOnKey(paste, event)}
-          onClick={() => setRevealed(typed)}
+          onClick={() => paste.reveal(typed)}
         >
           Show text
         </Button>
@@ -93,7 +90,7 @@ export function TextEditor({ shown, item, faults, isTyping, children }: TextEdit
     // The box must not vanish while a secret is typed. A pasted text is not revealed, also not by a key before it is read.
     const isTyped = isKeystroke || inputType.includes('Composition')
     const isAllowed = isRevealed || paste.state.status !== 'reading'
-    setRevealed(isTyped && isAllowed ? findBox()?.value : undefined)
+    paste.reveal(isTyped && isAllowed ? findBox()?.value : undefined)
     setJustPasted(!isKeystroke)
     if (isKeystroke || isEmpty) setOpen(isKeystroke)
   }
@@ -339,7 +336,8 @@ function PasteField(props: ComponentProps<'textarea'>) {
       if (placePaste(paste, box, added)) return event.preventDefault()
       replaced.current = isInsertion ? at : undefined
       // The same text again fires no change, but is a new attempt.
-      if (added === box.value && at.end - at.start === added.length && isInsertion) changeText(paste, added, at)
+      if (added === box.value && at.end - at.start === added.length && isInsertion)
+        changeText(paste, added, isKeyInput(event), at)
     }
     box.addEventListener('beforeinput', onBeforeInput)
     return () => box.removeEventListener('beforeinput', onBeforeInput)
@@ -356,8 +354,8 @@ function PasteField(props: ComponentProps<'textarea'>) {
       }
       aria-describedby="paste-found"
       onKeyDown={(event) => undoOnKey(paste, event)}
-      onChange={({ target }) => {
-        changeText(paste, target.value, replaced.current)
+      onChange={({ target, nativeEvent }) => {
+        changeText(paste, target.value, isKeyInput(nativeEvent), replaced.current)
         replaced.current = undefined
       }}
       {...props}

@@ -1,0 +1,91 @@
+/** The bytes of a frame that must not be stored. What is only not known to be harmless is stored whole. */
+import {
+  crc32c,
+  findSecrets,
+  hasSecrets,
+  isMasked,
+  ASTERISK,
+  type Layout,
+  type Range,
+  secrecyOf,
+} from '../../codec/index.ts'
+import type { DocumentState } from './byte-document.ts'
+import { documentSecrets, shownSecrets } from './secret-content.ts'
+import { type DocumentSource, layoutOf } from './source.ts'
+
+const isSecret = (range: Range): boolean => secrecyOf([range]) === 'secret'
+
+const contentOf = (layout: Layout, row: number): Uint8Array =>
+  layout.content(row) ?? layout.bytes.subarray(layout.start(row), layout.end(row))
+
+const describeRow = (layout: Layout, row: number): string =>
+  `${layout.shape(row).name} ${crc32c(contentOf(layout, row))}`
+
+/** A config can be named after its value is typed, and then earlier frames have that value without the name. */
+const recognisedLate = new Set<string>()
+
+/** Call it with each state that is shown. A secret that is being typed is left out: its start can be any other value. */
+export function noteSecrets(state: DocumentState): void {
+  const { layout, lastEdit, opened } = state
+  if (!hasSecrets(layout) && opened.length === 0) return
+  for (const { start } of shownSecrets(state).filter(isSecret)) {
+    const row = layout.at(start)
+    if (!lastEdit || !layout.path(row).startsWith(lastEdit.path)) recognisedLate.add(describeRow(layout, row))
+  }
+}
+
+function rangeOf(layout: Layout, row: number): Range {
+  const end = layout.end(row)
+  return { start: end - contentOf(layout, row).length, end }
+}
+
+function listRecognised(layout: Layout): Map<string, Range[]> {
+  const found = new Map<string, Range[]>()
+  for (let row = 0; row < layout.rowCount && recognisedLate.size > 0; row++) {
+    const key = layout.isLeaf(row) && typeof layout.value(row) !== 'number' ? describeRow(layout, row) : ''
+    if (recognisedLate.has(key) && !found.get(key)?.push(rangeOf(layout, row))) found.set(key, [rangeOf(layout, row)])
+  }
+  return found
+}
+
+/** A login's format can be chosen inside a compressed row that is closed by now. */
+function findChosenSecrets(layout: Layout, formats: DocumentSource['formats']): Range[] {
+  return [...formats].flatMap(([path, format]) => {
+    if (!format.startsWith('sasl') || layout.row(path) >= 0) return []
+    let outer = path
+    while (outer !== '' && layout.row(outer) < 0) outer = outer.replace(/(^|[.[])[^.[]*$/, '')
+    const row = layout.row(outer)
+    return [row, ...layout.children(row)].flatMap((one) =>
+      layout.shape(one).role === 'opaque' ? rangeOf(layout, one) : [],
+    )
+  })
+}
+
+export type ShownFrame = DocumentSource | DocumentState
+
+const getLayout = (frame: ShownFrame): Layout => ('layout' in frame ? frame.layout : layoutOf(frame))
+
+/** `frame` is `shown` itself, or one that it was made from. */
+export function findSecretsToMask(frame: ShownFrame, shown: ShownFrame): Range[] {
+  const layout = getLayout(frame)
+  const own = ('layout' in frame ? documentSecrets(frame) : findSecrets(layout)).filter(isSecret)
+  const late = frame === shown ? new Map<string, Range[]>() : listRecognised(layout)
+  // A name can pass for a secret's while it is typed. A value that is shown unmasked by now is none.
+  const masked = late.size > 0 ? findSecretsToMask(shown, shown) : []
+  for (const [key, ranges] of late.size > 0 ? listRecognised(getLayout(shown)) : [])
+    if (ranges.some(({ start }) => !masked.some((one) => one.start <= start && start < one.end))) late.delete(key)
+  return [...own, ...findChosenSecrets(layout, frame.formats), ...[...late.values()].flat()]
+}
+
+/** Fewer asterisks in a row can be any value. */
+const MIN_TELLING_LENGTH = 4
+
+/** Whether a frame still has asterisks in place of a secret that was masked when it was stored. */
+export function lacksSecrets({ bytes, layout, maskedLengths }: DocumentState): boolean {
+  if (!maskedLengths) return false
+  const shortest = Math.min(...maskedLengths.filter((length) => length >= MIN_TELLING_LENGTH))
+  let run = 0
+  return isMasked(layout) || bytes.some((byte) => (run = byte === ASTERISK ? run + 1 : 0) >= shortest)
+}
+
+export const LACKS_SECRETS = 'Asterisks stand in place of a password or a token, which was masked.'

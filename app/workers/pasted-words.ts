@@ -1,0 +1,79 @@
+/**
+ * Tells a text's bytes from its words. Bytes are stored. Words can hold a password that nothing recognises, so they are
+ * stored only if the user has typed or approved them.
+ */
+import {
+  type InputForm,
+  isFramed,
+  isInputProblem,
+  isMeantAsMessage,
+  listInputForms,
+  overlaps,
+  type Range,
+} from '../../codec/index.ts'
+import type { FoundFrame, InputResult } from './paste-types.ts'
+
+const STRING_FORMS: readonly InputForm[] = ['binary', 'quoted-string', 'json-string', 'escapes', 'bit-string', 'strace']
+/** The forms in which a value can stand in the text as it is. */
+const LEGIBLE_FORMS = new Set([
+  ...STRING_FORMS,
+  ...listInputForms().flatMap(({ form, group }) => (group === 'Logs' || group === 'Records' ? form : [])),
+])
+
+const formOf = ({ parsed }: InputResult, { chunk }: FoundFrame): InputForm | undefined =>
+  isInputProblem(parsed) ? undefined : (parsed.chunks[chunk]?.form ?? parsed.form)
+
+/** Whether a frame may only be the text's words again: a printed record, a JSON value, a string, or a guess at bytes. */
+function countsAsWords(found: InputResult, frame: FoundFrame): boolean {
+  const { printed, sure, spec, isTextGuessed } = frame
+  if (printed) return true
+  const isKafka = sure && (isFramed(spec) || spec.format === 'recordset')
+  return !isKafka && !isMeantAsMessage(frame) && (isTextGuessed === true || LEGIBLE_FORMS.has(formOf(found, frame)!))
+}
+
+const WORD = /[\p{L}\p{N}_+/]+/gu
+const NUMBER = /^[+]?(?:0[xb])?[\da-f]+$/i
+/** What tcpdump and Wireshark print around their bytes. Anything else, such as a host's name, is a word. */
+const DUMP_WORDS = new Set(
+  `IP IP6 Flags P S R U W seq ack win options nop TS val ecr length mss sackOK wscale cksum correct incorrect tos ttl id
+  offset flags proto TCP In Out lo eth0 localhost Follow tcp hex raw Filter stream eq Node`.split(/\s+/),
+)
+const DUMP_SKIPS = new Set(['packet-headers', 'no-payload', 'sent-again', 'column-header', 'stream-header', 'repeat'])
+/** A dump's column shows no more characters in a row. */
+const MAX_COLUMN_LENGTH = 64
+
+/** Whether a part of a text is only hex, base64, numbers or a dump. */
+function isOnlyBytes(text: string, found: InputResult, part: Range = { start: 0, end: text.length }): boolean {
+  const { parsed, items, frames } = found
+  const pasted = text.slice(part.start, part.end)
+  if (pasted.search(WORD) < 0) return true
+  // Hex that lacks a digit.
+  if (isInputProblem(parsed)) return text.match(WORD)!.every((word) => NUMBER.test(word))
+  const isInPart = (ranges: readonly Range[]): boolean => overlaps(ranges, part.start, part.end)
+  const own = items.filter(({ ranges }) => ranges.length === 0 || isInPart(ranges))
+  const ownFrames = own.flatMap(({ index, count }) => frames.slice(index, index + count))
+  const isSkipped = isInPart(parsed.skipped.filter(({ why }) => !DUMP_SKIPS.has(why)))
+  if (isSkipped || own.some(({ kind }) => kind === 'error')) return false
+  if (ownFrames.some(({ isWords }) => isWords)) return false
+  const hasBase64 = ownFrames.some((frame) => formOf(found, frame)?.startsWith('base64'))
+  const base64 = hasBase64 ? ownFrames.map(({ bytes }) => Math.ceil((4 * bytes.length) / 3)) : []
+  let room = base64.reduce((sum, length) => sum + length, 0)
+  let characters: string | undefined
+  // The column of a packet also shows its headers, whose characters hardly ever spell a word.
+  const maxStrayLength = parsed.capture ? 3 : 0
+  for (const [word] of pasted.matchAll(WORD)) {
+    if (NUMBER.test(word) && !hasBase64) continue
+    if (DUMP_WORDS.has(word) || word.length <= maxStrayLength || (room -= word.length) >= 0) continue
+    characters ??= ownFrames.map(({ bytes }) => new TextDecoder('latin1').decode(bytes)).join('')
+    if (word.length > MAX_COLUMN_LENGTH || !characters.includes(word)) return false
+  }
+  return true
+}
+
+/** `pasted` is the part of the text that has come from outside the page since it was last read. */
+export function markWords(text: string, read: InputResult, pasted?: Range): InputResult {
+  const frames = read.frames.map((frame) => (countsAsWords(read, frame) ? { ...frame, isWords: true as const } : frame))
+  const found = { ...read, frames }
+  const hasWords = !isOnlyBytes(text, found)
+  return { ...found, hasWords, hasPastedWords: hasWords && (!pasted || !isOnlyBytes(text, found, pasted)) }
+}
