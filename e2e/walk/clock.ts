@@ -22,7 +22,10 @@ export function installClock(): void {
   const realTimeout = setTimeout.bind(window)
   const timers = new Map<number, { readonly delay: number; readonly due: number; readonly run: () => void }>()
   const pending = new Set<unknown>()
-  let now = Date.now()
+  /** Recent documents are ordered by time, so a load must not set it back. A blank page has no storage. */
+  const storage = location.protocol === 'about:' ? undefined : sessionStorage
+  let now = Number(storage?.getItem('walk-time') ?? Date.UTC(2027, 0))
+  addEventListener('pagehide', () => storage?.setItem('walk-time', String(now)))
   let lastId = 0
 
   const fire = (id: number): void => {

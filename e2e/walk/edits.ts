@@ -21,8 +21,9 @@ import { decodePane, describe, differsFrom, findValue, mayShow } from './frames.
 import { NUMBERS, type PasteName, PASTES, WORDS } from './inputs.ts'
 import type { PageState, RowState } from './probe.ts'
 import { need, type Tab } from './tab.ts'
+import { chooseMarker } from './typed-values.ts'
 
-interface Typing extends RowRef {
+export interface Typing extends RowRef {
   readonly text: string
   /** What is clicked first. */
   readonly part: 'name' | 'value'
@@ -30,11 +31,19 @@ interface Typing extends RowRef {
 }
 
 const INTEGER = /^-?\d+$/
+/** These are too small for a marker. */
+const SHORT_INTEGER_PATH = /(ErrorCode|Acks|apiKey|Version|Level|Type|Factor)$/i
+
+function chooseText(random: Random, path: string, value: string): string {
+  const isMarked = random.below(4) > 0
+  if (!INTEGER.test(value)) return random.pick(WORDS) + (isMarked ? chooseMarker(random) : '')
+  return isMarked && !SHORT_INTEGER_PATH.test(path) ? chooseMarker(random) : random.pick(NUMBERS)
+}
 
 function chooseTyping(random: Random, now: PageState): Typing {
   const row = anyRow(isTypable)(random, now)
   const { value = '' } = now.panes[row.pane]!.rows.find(({ path }) => path === row.path)!
-  const text = random.pick(INTEGER.test(value) ? NUMBERS : WORDS)
+  const text = chooseText(random, row.path, value)
   return { ...row, text, part: random.pick(['name', 'value']), end: random.pick(['Enter', 'Enter', 'Tab', 'Escape']) }
 }
 
@@ -83,10 +92,23 @@ async function checkPasted(tab: Tab, name: PasteName): Promise<void> {
   })
 }
 
+function checkVersion(tab: Tab, version: number): Promise<void> {
+  const isWrong = (now: PageState): boolean => now.version !== `v${version}` && !now.isStepRefused
+  return tab.check('a version step arrives, or is refused', (now) => isWrong(now) && describe(now))
+}
+
+const stepVersion = (name: string, by: number, weight: number): Action =>
+  action(ifButton(name, weight), noArgs, async (tab) => {
+    const version = Number(tab.now.version?.slice(1))
+    await tab.clickButton(`^${name}`)
+    await checkVersion(tab, version + by)
+  })
+
 const anyPaste = (random: Random): PasteName => random.pick(Object.keys(PASTES) as PasteName[])
 const canAdd = (row: RowState): boolean => row.canAdd
 const hasMenu = ({ path }: RowState): boolean => /(\]|Id|s)$/.test(path)
-const isEditor = ({ kind }: PageState): boolean => kind === 'editor'
+/** Most often once there is something to lose. */
+const weighInEditor = ({ kind, record }: PageState): number | false => kind === 'editor' && (record ? 10 : 4)
 const TEXT_BOX = 'main textarea:not(.editor-input)'
 
 const button = (name: string, weight: number): Action =>
@@ -134,17 +156,18 @@ export const EDITS: Readonly<Record<string, Action>> = {
   updateText: button('Update text', 10),
   swap: button('Swap', 10),
   startAgain: button('New', 2),
-  previousVersion: button('Previous version', 6),
-  nextVersion: button('Next version', 4),
+  previousVersion: stepVersion('Previous version', -1, 6),
+  nextVersion: stepVersion('Next version', 1, 4),
   chooseVersion: action(
-    (now) => isEditor(now) && 4,
+    weighInEditor,
     (random, { api }) => random.below(getApi(api!)!.versions.hi + 1),
-    (tab, version) => tab.choose('^Version:', `^v${version}\\b`),
+    async (tab, version) => {
+      await tab.choose('^Version:', `^v${version}\\b`)
+      await checkVersion(tab, version)
+    },
   ),
-  chooseValues: action(
-    (now) => isEditor(now) && 4,
-    oneOf('^Smallest', '^Example', '^Error', '^Nulls', '^Reset'),
-    (tab, name) => tab.choose('^Values', name),
+  chooseValues: action(weighInEditor, oneOf('^Smallest', '^Example', '^Error', '^Nulls', '^Reset'), (tab, name) =>
+    tab.choose('^Values', name),
   ),
   paste: action(
     ({ kind, panes, focus }) => {

@@ -40,6 +40,10 @@ const isSamePane = (a: PaneState, b: PaneState): boolean =>
 export const haveSameFrames = (a: PageState, b: PageState): boolean =>
   a.panes.length === b.panes.length && a.panes.every((pane, i) => isSamePane(pane, b.panes[i]!))
 
+/** Whether the page has a document, with undo steps and records. The edits of a capture are not stored. */
+export const hasDocument = ({ kind }: PageState): boolean =>
+  kind === 'editor' || kind === 'decode' || kind === 'compare'
+
 export const hasUnreadableGrid = ({ panes }: PageState): boolean => panes.some(({ hex }) => hex === null)
 
 /** Whether two states show the same document. Of a list of frames, only the selected ones can be compared. */

@@ -12,7 +12,7 @@ import {
   noArgs,
   oneOf,
 } from './action.ts'
-import { describe, differsFrom, haveSameFrames, withoutSpaces } from './frames.ts'
+import { describe, haveSameFrames, withoutSpaces } from './frames.ts'
 import type { PageState } from './probe.ts'
 import { need, prepareContext, Tab } from './tab.ts'
 
@@ -30,20 +30,10 @@ async function checkSharedLink(tab: Tab): Promise<void> {
   await stranger.close()
 }
 
-async function checkSecondTab(tab: Tab): Promise<void> {
+async function checkUrlInNewTab(tab: Tab): Promise<void> {
   const other = await Tab.open(tab.page.context(), tab.page.url())
   await other.check('the URL has the bytes', (now) => !haveSameFrames(now, tab.now) && describe(now))
   await other.page.close()
-}
-
-async function checkRecentDocument(tab: Tab): Promise<void> {
-  const other = await Tab.open(tab.page.context(), './')
-  try {
-    await other.click({ selector: `a[href$="document=${tab.now.document}"]` })
-    await other.check('a recent document has the bytes', differsFrom(tab.now))
-  } finally {
-    await other.page.close()
-  }
 }
 
 export const LOOKS: Readonly<Record<string, Action>> = {
@@ -141,6 +131,5 @@ export const LOOKS: Readonly<Record<string, Action>> = {
     })
   }),
   share: action(ifFrame(1), noArgs, checkSharedLink),
-  openSecondTab: action(({ kind, fragment }) => kind !== 'decode' && fragment !== '' && 1, noArgs, checkSecondTab),
-  openRecent: action(({ kind }) => (kind === 'editor' || kind === 'decode') && 1, noArgs, checkRecentDocument),
+  openUrlInNewTab: action(({ kind, fragment }) => kind !== 'decode' && fragment !== '' && 1, noArgs, checkUrlInNewTab),
 }

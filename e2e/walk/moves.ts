@@ -2,7 +2,7 @@
 import { action, type Action, ifButton, noArgs, oneOf } from './action.ts'
 import { describe, mayShow } from './frames.ts'
 import { APIS } from './inputs.ts'
-import type { Tab } from './tab.ts'
+import { need, type Tab } from './tab.ts'
 
 async function openInEditor(tab: Tab): Promise<void> {
   const { hex } = tab.now.panes.find(({ isCurrent }) => isCurrent)!
@@ -18,8 +18,25 @@ const navigate = (go: 'reload' | 'goBack' | 'goForward') => async (tab: Tab) => 
 
 async function reloadAtOtherVersion(tab: Tab): Promise<void> {
   await tab.clickButton('^Previous version')
+  need(!tab.now.isStepRefused)
   await navigate('reload')(tab)
   await tab.clickButton('^Next version')
+}
+
+/** A list that is open already lacks what the other tab has stored since. */
+async function showRecent(tab: Tab): Promise<void> {
+  if ((await tab.page.locator('main.front').count()) > 0) await navigate('reload')(tab)
+  else await tab.click({ selector: 'a[href="./"]' })
+  if (tab.now.buttons.some((name) => /^Show all \d+$/.test(name))) await tab.clickButton('^Show all \\d+$')
+}
+
+/** The newest most often, so that both tabs have one document. */
+export const anyRecent = oneOf(0, 0, 0, 1, 1, 2, 3)
+
+async function openRecent(tab: Tab, nth: number): Promise<void> {
+  if (tab.now.recent.length === 0) await showRecent(tab)
+  await tab.click({ selector: '.recent li a', nth })
+  await tab.check('a recent document opens', (now) => now.record === undefined && describe(now))
 }
 
 export const MOVES: Readonly<Record<string, Action>> = {
@@ -32,6 +49,8 @@ export const MOVES: Readonly<Record<string, Action>> = {
     (random, { api = random.pick(APIS) }) => random.pick(['./', 'decode/', `api/${api}/`, `api/${random.pick(APIS)}/`]),
     (tab, href) => tab.click({ selector: `a[href^="${href}"]` }),
   ),
+  showRecent: action(() => 1, noArgs, showRecent),
+  openRecent: action(({ recent }) => (recent.length > 0 ? 120 : 4), anyRecent, openRecent),
   compareWith: action(
     ({ kind }) => (kind === 'editor' || kind === 'decode') && 2,
     oneOf('^Another frame', '^The unedited original'),

@@ -11,6 +11,8 @@ export interface RowState {
 export interface PaneState {
   /** Null if the grid is masked, decompressed or drawn only in part. */
   readonly hex: string | null
+  /** What the grid draws, in any case. */
+  readonly drawnHex: string
   readonly side: Side
   readonly title: string
   readonly isShown: boolean
@@ -20,8 +22,14 @@ export interface PaneState {
 
 export interface PageState {
   readonly kind: 'editor' | 'decode' | 'compare' | 'capture' | 'other'
-  /** The same for all history entries that show one document. */
-  readonly document: string
+  /** The key of the browser's history entry. */
+  readonly entry: string
+  /** What the page was opened with: a new id, or the record that a link has named. */
+  readonly visit: string
+  /** Replacing an edited frame begins another one. */
+  readonly document: string | undefined
+  /** The last stored state of the document. */
+  readonly record: string | undefined
   /** In the editor. */
   readonly api: string | undefined
   readonly version: string | undefined
@@ -32,8 +40,12 @@ export interface PageState {
   readonly isStale: boolean
   /** Whether the text has the frames with their edits. */
   readonly isTextCurrent: boolean
+  /** Whether only this tab has the text, so that another one shows its frames as hex. */
+  readonly isTextUnstored: boolean
   /** The texts on Compare. */
   readonly boxes: readonly string[]
+  /** The entries of Recent documents. */
+  readonly recent: readonly { readonly record: string; readonly text: string }[]
   readonly itemCount: number
   /** Its id. Its index would change when a long list scrolls. */
   readonly selectedItem: string | undefined
@@ -45,6 +57,7 @@ export interface PageState {
   /** Why an input was refused. */
   readonly refusal: string
   readonly notice: string
+  readonly isStepRefused: boolean
   readonly focus: string
   readonly canGoBack: boolean
   readonly canGoForward: boolean
@@ -103,6 +116,7 @@ export function installProbe(): void {
     const isFrame = hasEveryRow && /^[\da-f]*$/.test(hex) && !grid?.ariaLabel?.includes('decompressed')
     return {
       hex: isFrame ? hex : null,
+      drawnHex: hex,
       side: pane.dataset['side'] as Side,
       title: textOf('.pane-message', pane),
       isShown: isVisible(pane),
@@ -121,15 +135,24 @@ export function installProbe(): void {
   function read(): PageState {
     const items = all('main [role=listbox]:not(.pane *) [role=option]')
     const focused = document.activeElement!
+    const entry = history.state as { document?: string; shown?: { document: string; record?: string } } | null
     return {
       kind: readKind(),
-      document: (history.state as { document?: string } | null)?.document ?? '',
+      entry: navigation.currentEntry!.key,
+      visit: entry?.document ?? '',
+      document: entry?.shown?.document,
+      record: entry?.shown?.record,
       api: /api\/(\w+)/.exec(location.pathname)?.[1],
       version: all('main.api-editor .stepper')[0]?.dataset['text'],
       fragment: location.hash,
       text: all<HTMLTextAreaElement>('main.paste-page textarea:not(.editor-input)')[0]?.value,
       isStale: has('main[data-age=stale]'),
       isTextCurrent: has('main[data-age=current]') && !has('.paste-original'),
+      isTextUnstored: has('.stored-line'),
+      recent: all<HTMLAnchorElement>('.recent li a').map(({ search, textContent }) => ({
+        record: new URLSearchParams(search).get('document')!,
+        text: textContent,
+      })),
       boxes: all<HTMLTextAreaElement>('.compare-input textarea').map(({ value }) => value),
       itemCount: items.length,
       selectedItem: items.find((item) => item.ariaSelected === 'true')?.id,
@@ -139,6 +162,7 @@ export function installProbe(): void {
       hasCodecs: all('select[aria-label^="Compression of"]').some(isVisible),
       refusal: textOf('.editor-message'),
       notice: textOf('.notice p'),
+      isStepRefused: document.body.textContent.includes('cannot be converted to v'),
       focus: focused.matches('.editor-input') ? 'value' : (focused.role ?? focused.localName),
       canGoBack: navigation.canGoBack,
       canGoForward: navigation.canGoForward,

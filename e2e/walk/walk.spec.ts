@@ -27,6 +27,7 @@ async function runWalk(context: BrowserContext, start: Start, takeSteps: (walk: 
   const walk = await Walk.start(context, start.url)
   try {
     await takeSteps(walk)
+    await walk.take(['findTypedValues', null])
   } catch (error) {
     const file = test.info().outputPath('walk.jsonl')
     writeFileSync(file, [start, ...walk.steps].map((line) => `${JSON.stringify(line)}\n`).join(''))
