@@ -18,8 +18,8 @@ import { say, showProgress, warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { decompressFileInWorker } from '../../workers/run-job.ts'
 import { Stopped } from '../../workers/worker-client.ts'
-import { keyLogStore } from '../conversation/conversation-store.ts'
-import type { openFiles } from '../conversation/open-files.ts'
+import { captureConversation, keyLogStore } from '../conversation/conversation-store.ts'
+import { openFiles } from '../conversation/open-files.ts'
 import { acceptSchemaFiles } from '../schemas/accept-schema-files.ts'
 import { CHANGED_FILE, createStandIn, isInFolder, isReadError, isStandIn } from '../../workers/unreadable-file.ts'
 
@@ -42,8 +42,11 @@ interface FileTarget {
 /** Its name says what it is. Looking into thousands of them would take many seconds. */
 const isInLogDirectory = ({ name }: File): boolean => name.includes('/') && storedKind(name) !== undefined
 
+/** Starts the reader of captures while files are still being dragged. */
+export const prepareForFiles = (): void => void captureConversation.prepare()
+
 /** Opens each file according to its kind. */
-export async function acceptFiles(from: readonly File[], open: typeof openFiles, box: FileTarget): Promise<void> {
+export async function acceptFiles(from: readonly File[], box: FileTarget, open = openFiles): Promise<void> {
   try {
     const files: File[] = []
     for (const file of from.filter((one) => !isInLogDirectory(one)))

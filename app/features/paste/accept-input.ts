@@ -2,7 +2,7 @@
 import { looksLikeSchema } from '../../../codec/index.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
-import { openFiles } from '../conversation/open-files.ts'
+import type { openFiles } from '../conversation/open-files.ts'
 import { addPastedSchema } from '../schemas/accept-schemas.ts'
 
 /** Binary data up to this size is put into the box as hex, where it can be edited. */
@@ -15,12 +15,12 @@ export const MAX_HEX_TEXT_BYTES = 1 << 20
 export async function acceptInput(
   from: string | readonly File[],
   paste: (input: string | File) => void,
-  open = openFiles,
+  open?: typeof openFiles,
 ): Promise<void> {
   const accept = (input: string | File): void => paste(typeof input === 'string' ? withLineFeeds(input) : input)
   if (typeof from !== 'string') {
     const { acceptFiles } = await loadCode(() => import('./accept-files.ts'), 'The file reader')
-    await acceptFiles(from, open, { accept, maxAsText: MAX_HEX_TEXT_BYTES })
+    await acceptFiles(from, { accept, maxAsText: MAX_HEX_TEXT_BYTES }, open)
   } else if (looksLikeSchema(from)) await acceptSchema(from)
   else accept(from)
 }

@@ -3,7 +3,6 @@ import { pageCommands } from '../../routing/page-commands.ts'
 import { tryToLoad } from '../../ui/load-code.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { onPagePaste } from '../../ui/page-paste.ts'
-import { captureConversation } from '../conversation/conversation-store.ts'
 import { warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { openPaste } from './active-paste.ts'
@@ -46,9 +45,11 @@ export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => 
     event.preventDefault()
     if (!isPrepared && types.includes('Files')) {
       isPrepared = true
-      captureConversation.prepare()
       // Preload the code. If that fails, the drop tries again and reports it.
-      tryToLoad(() => import('./accept-files.ts')).catch(() => undefined)
+      tryToLoad(() => import('./accept-files.ts')).then(
+        ({ prepareForFiles }) => prepareForFiles(),
+        () => undefined,
+      )
     }
   }
   const onDrop = (event: DragEvent): void => {

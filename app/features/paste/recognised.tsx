@@ -1,36 +1,23 @@
-/**
- * What was recognised in a pasted text: its input format, which can be overridden, the skipped parts, errors and
- * remarks.
- */
+/** The progress, errors and remarks of reading a pasted text. */
 import { useEffect, useState } from 'react'
 import {
   describeCaveats,
   describeStrays,
   formatCount,
-  formatNumber,
   formatInputProblem,
   formatNewline,
-  formatSkipReason,
   formatUnderstood,
   hexDigits,
   isAnsweredByErrors,
   isInputProblem,
-  listInputForms,
-  visibleText,
-  type InputForm,
   type InputProblem,
   type Range,
 } from '../../../codec/index.ts'
 import { Button } from '../../ui/button.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
-import { useView } from '../../ui/view-store.ts'
 import { usePaste, usePasteState } from './paste.ts'
-import { Choice } from './spec-choice.tsx'
 import { PASTE_FIELD } from './show-paste-box.ts'
 import { type InputResult, type RecognisedInput } from '../../workers/paste-types.ts'
-
-/** How many skipped parts are listed. A log can have thousands. */
-const MAX_LISTED_SKIPS = 100
 
 /** Progress appears only after this time, so that it does not flash at each keystroke. */
 const PROGRESS_DELAY_MS = 400
@@ -99,50 +86,6 @@ export function selectText({ start, end }: Range): void {
   box.setSelectionRange(start, end)
 }
 
-interface FormChoiceProps {
-  readonly parsed: RecognisedInput | InputProblem
-  readonly onChoose: (form: InputForm | null) => void
-}
-
-/** The choice of input format. Other formats that fit come first in the list. */
-export function FormChoice({ parsed, onChoose }: FormChoiceProps) {
-  const form = usePasteState((state) => state.form)
-  const forms = listInputForms()
-  const labelOf = (wanted: InputForm | undefined): string =>
-    forms.find((one) => one.form === wanted)?.label ?? 'Not detected'
-  const groups = [...new Set(forms.map(({ group }) => group))]
-  return (
-    <Choice
-      label="Input format"
-      origin={form === null ? 'detected' : 'chosen'}
-      value={form ?? ''}
-      onChoose={(value) => onChoose((value || null) as InputForm | null)}
-    >
-      <option value="">{form === null ? labelOf(parsed.form) : 'Detect automatically'}</option>
-      {parsed.alternatives.length > 0 && (
-        <optgroup label="Also fits">
-          {parsed.alternatives.map((other) => (
-            <option key={other} value={other}>
-              {labelOf(other)}
-            </option>
-          ))}
-        </optgroup>
-      )}
-      {groups.map((group) => (
-        <optgroup key={group} label={group}>
-          {forms
-            .filter((one) => one.group === group && !parsed.alternatives.includes(one.form))
-            .map((one) => (
-              <option key={one.form} value={one.form}>
-                {one.label}
-              </option>
-            ))}
-        </optgroup>
-      ))}
-    </Choice>
-  )
-}
-
 function Problem({ problem }: { readonly problem: InputProblem }) {
   const { line, column, offset, token } = problem
   return (
@@ -204,35 +147,5 @@ function Remarks({ parsed, found }: { readonly parsed: RecognisedInput; readonly
       )}
       {newline !== undefined && <p className="paste-remark">{formatNewline(newline)}</p>}
     </>
-  )
-}
-
-interface SkippedProps {
-  readonly found: InputResult
-  /** Gives the place of a range in the box. */
-  readonly move: (range: Range) => Range
-}
-
-export function Skipped({ found, move }: SkippedProps) {
-  const { parsed, skippedLines = 0 } = found
-  const paste = usePaste()
-  const isRevealed = usePasteState(({ text, revealed }) => revealed === text)
-  const isShown = useView((view) => view.secretsShown) || isRevealed || !paste.documents.secrecyOf(found)
-  const skipped = isInputProblem(parsed) ? [] : parsed.skipped
-  if (skipped.length === 0) return null
-  return (
-    <details className="paste-skipped">
-      <summary>{skippedLines === 0 ? 'Ignored text' : `${formatCount(skippedLines, 'line')} skipped`}</summary>
-      <ol>
-        {skipped.slice(0, MAX_LISTED_SKIPS).map(({ start, end, line, column, text, why }) => (
-          <li key={`${start} ${why}`}>
-            <button type="button" onClick={() => selectText(move({ start, end }))}>{`${line}:${column}`}</button>
-            <span>{formatSkipReason(why)}</span>
-            {isShown && <code>{visibleText(text.replace(/[ \t\r\n]+/g, ' '))}</code>}
-          </li>
-        ))}
-        {skipped.length > MAX_LISTED_SKIPS && <li>{`and ${formatNumber(skipped.length - MAX_LISTED_SKIPS)} more`}</li>}
-      </ol>
-    </details>
   )
 }

@@ -21,7 +21,27 @@ export const PastedRecords = lazyPart(
   'The records',
 )
 
-export const DECODER_PARTS = [CapturePage, PastedConversation, PastedRecords, ShareFrames]
+export const PasteChoices = lazyPart(
+  async () => (await import('./paste/paste-choices.tsx')).PasteChoices,
+  'The choices',
+)
+
+export const ApiQuestion = lazyPart(async () => (await import('./paste/api-question.tsx')).ApiQuestion, 'The question')
+
+export const RecentDocuments = lazyPart(
+  async () => (await import('../../features/recent/recent-documents.tsx')).RecentDocuments,
+  'Recent documents',
+)
+
+export const DECODER_PARTS = [
+  RecentDocuments,
+  ApiQuestion,
+  CapturePage,
+  PastedConversation,
+  PastedRecords,
+  PasteChoices,
+  ShareFrames,
+]
 
 export const namesCapture = (): boolean => /[?&](?:capture|live)\b/.test(currentUrl().search)
 

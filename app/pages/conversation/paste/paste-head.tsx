@@ -1,11 +1,9 @@
 /** The heading of a paste: what it is and how its text was read, the control that changes both, and the page's actions. */
-import { useEffect, useRef, useState } from 'react'
-import { describeReading, isInputProblem, sameSpec } from '../../../../codec/index.ts'
+import { Suspense, useEffect, useRef, useState } from 'react'
+import { sameSpec } from '../../../../codec/index.ts'
 import { chooseSpec } from '../../../features/paste/chosen-spec.ts'
 import { type Pasted, usePaste, usePasteState } from '../../../features/paste/paste.ts'
-import { FormChoice, Skipped } from '../../../features/paste/recognised.tsx'
 import { showPasteBox } from '../../../features/paste/show-paste-box.ts'
-import { SpecChoice } from '../../../features/paste/spec-choice.tsx'
 import { navigate, PASTE_HREF } from '../../../routing/router.ts'
 import { Button } from '../../../ui/button.tsx'
 import { FileButton } from '../../../ui/file-button.tsx'
@@ -13,9 +11,9 @@ import { Icon } from '../../../ui/icons.tsx'
 import { loadCode } from '../../../ui/load-code.ts'
 import { Phrase } from '../../../ui/phrase.tsx'
 import type { FoundFrame, InputResult } from '../../../workers/paste-types.ts'
-import { OtherCandidates } from '../other-candidates.tsx'
+import { PasteChoices } from '../lazy-parts.ts'
 import { describeErrorSource, describeSource, hasList, nameFound, nameUnread } from './describe-paste.ts'
-import { ClientChoice, useChosenClient } from './errors/client-choice.tsx'
+import { useChosenClient } from './errors/client-choice.tsx'
 import { replaceByFiles } from './insert-text.ts'
 import { isLinkedSpec } from './linked-paste.ts'
 import { goToConversation, isConversation } from './open-conversation.ts'
@@ -145,25 +143,7 @@ function Change(props: ChangeProps) {
         <span className="menu-label">Change</span>
         <Icon name="down" size={12} />
       </button>
-      {isOpen && <Choices {...props} />}
-    </div>
-  )
-}
-
-function Choices({ found, frame }: ChangeProps) {
-  const paste = usePaste()
-  const { documents } = paste
-  const { parsed } = found
-  const hasBytes = frame !== undefined && frame.printed?.record[frame.printed.part] !== null
-  return (
-    <div className="paste-choices" role="group" aria-label="How the text is read" tabIndex={-1}>
-      {hasBytes && <OtherCandidates frame={frame} document={documents.of(frame)} />}
-      {found.explanation && !frame && <ClientChoice detected={found.explanation.client} />}
-      <FormChoice parsed={parsed} onChoose={(form) => paste.change({ form })} />
-      {hasBytes && <SpecChoice document={documents.of(frame)} found={frame} />}
-      {!isInputProblem(parsed) && describeReading(parsed).map((sentence) => <p key={sentence}>{sentence}</p>)}
-      <Skipped found={found} move={paste.showText().move} />
-      <p>If the wrong lines were decoded, select the right ones in the text.</p>
+      <Suspense>{isOpen && <PasteChoices {...props} />}</Suspense>
     </div>
   )
 }

@@ -5,7 +5,9 @@ import { acceptAndShow } from '../../../features/paste/paste-and-drop.ts'
 import { usePaste } from '../../../features/paste/paste.ts'
 import { FINDING_SAMPLE, PASTE_SAMPLES, type PasteSample } from '../../../features/paste/sample-texts.ts'
 import { loadSample } from '../../../features/paste/samples.ts'
-import { RecentDocuments } from '../../../features/recent/recent-documents.tsx'
+import { Suspense } from 'react'
+import { useIsHydrated } from '../../../ui/use-is-hydrated.ts'
+import { RecentDocuments } from '../lazy-parts.ts'
 import type { Thumbnails } from '../../../features/thumbnail/drawing.ts'
 import { Thumbnail } from '../../../features/thumbnail/thumbnail.tsx'
 import { COMPARE_HREF } from '../../../routing/router.ts'
@@ -64,6 +66,7 @@ export function BoxFoot() {
 const showSample = (sample: PasteSample): Promise<void> => loadSample(sample).then(acceptAndShow)
 
 export function StartingPoints() {
+  const isHydrated = useIsHydrated()
   return (
     <>
       <section className="paste-samples" aria-labelledby="paste-samples">
@@ -79,7 +82,7 @@ export function StartingPoints() {
           </li>
         </ul>
       </section>
-      <RecentDocuments />
+      <Suspense>{isHydrated && <RecentDocuments />}</Suspense>
       <p className="paste-links">
         <a href="manual/input-formats/">All input formats</a>
         <a href={COMPARE_HREF}>Compare two frames</a>
