@@ -29,17 +29,18 @@ export function Cell({ cell, onRange, selected, hasWideCells = false, isDiverged
   const unfold = onRange && (() => onRange([first, end]))
   const open = kind === 'fold' ? unfold : location && show && (() => show(location.frame, undefined, location))
   const count = formatCellCount(cell)
+  const lines = label === undefined ? undefined : splitCellLabel(visibleText(label))
+  // Voice control finds a button by the text that it shows.
+  const shown = open ? `, shown as ${[...(lines ?? [nameCell(kind, hasWideCells)]), count ?? ''].join(' ').trim()}` : ''
   const props = {
     className: `strip-cell is-${kind}${isInferred ? ' is-inferred' : ''}`,
     'data-region': regionOfCell(kind),
     title: text,
     'aria-current': (selected && first < selected[1] && selected[0] < end) || undefined,
-    'aria-label': `${text}${isChanged ? ', changed' : ''}${kind === 'fold' && unfold ? '. Unfold' : ''}`,
+    'aria-label': `${text}${isChanged ? ', changed' : ''}${shown}${kind === 'fold' && unfold ? '. Unfold' : ''}`,
     children: (
       <>
-        {label === undefined
-          ? nameCell(kind, hasWideCells)
-          : splitCellLabel(visibleText(label)).map((line, i) => <span key={i}>{line}</span>)}
+        {lines?.map((line, i) => <span key={i}>{line}</span>) ?? nameCell(kind, hasWideCells)}
         {count !== undefined && <small>{count}</small>}
       </>
     ),
