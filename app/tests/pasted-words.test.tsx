@@ -17,6 +17,11 @@ const LITERAL = `b'${hexEncode(HEARTBEAT).replace(/../g, '\\x$&')}'`
 const LOGIN = hexText(
   encodeFrame({ side: 'request', apiKey: 36, version: 2, body: { authBytes: utf8Encode(`\0mia\0${WORD}`) } }),
 )
+const TCPDUMP = `08:00:01.000001 IP 127.0.0.1.50000 > 127.0.0.1.9092: Flags [P.], seq 1:20, ack 1, win 65535, length 19
+\t0x0000:  4500 003b 0001 4000 4006 0000 7f00 0001  E..;..@.@.......
+\t0x0010:  7f00 0001 c350 2384 5a71 3777 0000 0001  .....P#.Zq7w....
+\t0x0020:  5018 ffff 0000 0000 0000 000f 0012 0000  P...............
+\t0x0030:  0000 0001 0005 6865 6c6c 6f              ......hello`
 const SAMPLES = PASTE_SAMPLES.flatMap(({ text, related }) => [text, related?.text ?? []].flat())
 
 async function openDecode() {
@@ -63,7 +68,7 @@ const spellFrames = (pastes: readonly Paste[]): string =>
 
 afterEach(() => sessionStorage.clear())
 
-describe.each([...SAMPLES, HEX, `sent ${LITERAL}\n`].map((text, i) => [i, text] as const))(
+describe.each([...SAMPLES, HEX, TCPDUMP, `sent ${LITERAL}\n`].map((text, i) => [i, text] as const))(
   'sample text %i',
   (_, text) => {
     const places = [...text.matchAll(/^|$|(?<=[ ",])/gm)].map(({ index }) => index)
@@ -103,15 +108,20 @@ it.each([
   )
 })
 
-it.each([HEX, hexEncode(HEARTBEAT), SAMPLES[0]!, SAMPLES.at(-1)!, `[${HEARTBEAT.join(', ')}]`, HEX.slice(0, -1)])(
-  'stores %j as it is, also beside typed notes',
-  async (text) => {
-    const page = await openDecode()
-    await page.change(text, 'all')
-    await page.change(`# my note\n${text}`)
-    expect((await page.openAll()).map(({ state }) => state.text)).toEqual([`# my note\n${text}`])
-  },
-)
+it.each([
+  HEX,
+  hexEncode(HEARTBEAT),
+  SAMPLES[0]!,
+  SAMPLES.at(-1)!,
+  TCPDUMP,
+  `[${HEARTBEAT.join(', ')}]`,
+  HEX.slice(0, -1),
+])('stores %j as it is, also beside typed notes', async (text) => {
+  const page = await openDecode()
+  await page.change(text, 'all')
+  await page.change(`# my note\n${text}`)
+  expect((await page.openAll()).map(({ state }) => state.text)).toEqual([`# my note\n${text}`])
+})
 
 it('keeps a text through a reload, and stores it from Keep until the next words are pasted', async () => {
   const page = await openDecode()

@@ -3,6 +3,7 @@
  * stored only if the user has typed or approved them.
  */
 import {
+  hexEncode,
   type InputForm,
   isFramed,
   isInputProblem,
@@ -10,6 +11,7 @@ import {
   listInputForms,
   overlaps,
   type Range,
+  utf8Encode,
 } from '../../codec/index.ts'
 import type { FoundFrame, InputResult } from './paste-types.ts'
 
@@ -39,8 +41,26 @@ const DUMP_WORDS = new Set(
   offset flags proto TCP In Out lo eth0 localhost Follow tcp hex raw Filter stream eq Node`.split(/\s+/),
 )
 const DUMP_SKIPS = new Set(['packet-headers', 'no-payload', 'sent-again', 'column-header', 'stream-header', 'repeat'])
+/** A line that tcpdump prints above a packet. Its words are checked like all others. */
+const PACKET_LINE = /^\d[\d:.-]* .*\bIP6? |^\s+\S+ > \S+: Flags \[/
 /** A dump's column shows no more characters in a row. */
 const MAX_COLUMN_LENGTH = 64
+const MAX_ROW_LENGTH = 5 * MAX_COLUMN_LENGTH
+
+/** Whether a word repeats bytes of its own row. The row of a packet also has its headers, which are in no frame. */
+function isInColumn(word: string, text: string, index: number): boolean {
+  const row = text
+    .slice(Math.max(0, index - MAX_ROW_LENGTH), index)
+    .split('\n')
+    .at(-1)!
+  return (
+    word.length <= MAX_COLUMN_LENGTH &&
+    row
+      .replaceAll(' ', '')
+      .toLowerCase()
+      .includes(hexEncode(utf8Encode(word)))
+  )
+}
 
 /** Whether a part of a text is only hex, base64, numbers or a dump. */
 function isOnlyBytes(text: string, found: InputResult, part: Range = { start: 0, end: text.length }): boolean {
@@ -52,18 +72,29 @@ function isOnlyBytes(text: string, found: InputResult, part: Range = { start: 0,
   const isInPart = (ranges: readonly Range[]): boolean => overlaps(ranges, part.start, part.end)
   const own = items.filter(({ ranges }) => ranges.length === 0 || isInPart(ranges))
   const ownFrames = own.flatMap(({ index, count }) => frames.slice(index, index + count))
-  const isSkipped = isInPart(parsed.skipped.filter(({ why }) => !DUMP_SKIPS.has(why)))
+  const isSkipped = isInPart(
+    parsed.skipped.filter(
+      ({ why, start, end }) =>
+        !DUMP_SKIPS.has(why) &&
+        !(
+          parsed.capture &&
+          text
+            .slice(start, end)
+            .trim()
+            .split('\n')
+            .every((line) => PACKET_LINE.test(line))
+        ),
+    ),
+  )
   if (isSkipped || own.some(({ kind }) => kind === 'error')) return false
   if (ownFrames.some(({ isWords }) => isWords)) return false
   const hasBase64 = ownFrames.some((frame) => formOf(found, frame)?.startsWith('base64'))
   const base64 = hasBase64 ? ownFrames.map(({ bytes }) => Math.ceil((4 * bytes.length) / 3)) : []
   let room = base64.reduce((sum, length) => sum + length, 0)
   let characters: string | undefined
-  // The column of a packet also shows its headers, whose characters hardly ever spell a word.
-  const maxStrayLength = parsed.capture ? 3 : 0
-  for (const [word] of pasted.matchAll(WORD)) {
+  for (const { 0: word, index } of pasted.matchAll(WORD)) {
     if (NUMBER.test(word) && !hasBase64) continue
-    if (DUMP_WORDS.has(word) || word.length <= maxStrayLength || (room -= word.length) >= 0) continue
+    if (DUMP_WORDS.has(word) || isInColumn(word, pasted, index) || (room -= word.length) >= 0) continue
     characters ??= ownFrames.map(({ bytes }) => new TextDecoder('latin1').decode(bytes)).join('')
     if (word.length > MAX_COLUMN_LENGTH || !characters.includes(word)) return false
   }
