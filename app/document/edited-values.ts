@@ -1,8 +1,9 @@
 /** Names the values that tell an edited frame from others in a list. */
-import { formatValue, type Layout, type Role, type Value } from '../../codec/index.ts'
+import { formatValue, hasSecrets, utf8Decode, type Layout, type Role, type Value } from '../../codec/index.ts'
 import { type DocumentSource, layoutOf } from './source.ts'
 
 const MAX_VALUE_LENGTH = 32
+const MAX_SEARCHED_BYTES = 1024
 /** Lengths, counts and checksums only follow an edit. */
 const VALUE_ROLES: ReadonlySet<Role> = new Set(['field', 'element', 'entry', 'tagData'])
 /** What a new field or element has until something is typed into it. */
@@ -40,19 +41,36 @@ export function describeEdits(frame: DocumentSource, own: Layout, limit: number)
   const { unedited, spec, formats, steps = [] } = frame
   const before = listValues({ ...unedited!, formats })
   const [texts, blanks] = [new Set<string>(), new Set<string>()]
-  const addValues = (layout: Layout): void =>
+  const { dropped = [], filled = [] } = steps.at(-1)?.to ?? {}
+  const addValues = (layout: Layout, isWanted: (name: string) => boolean): void =>
     forEachValue(layout, (name, value, row) => {
+      if (!isWanted(name)) return false
       const isBlank = BLANK_VALUES.has(value)
       const isEdited = before.has(name) ? !before.get(name)!.has(value) : !isBlank
       if (isEdited && (!isBlank || blanks.size < limit))
         (isBlank ? blanks : texts).add(`${name} ${truncate(formatValue(layout, row).text)}`)
       return texts.size >= limit
     })
-  addValues(own)
-  for (const { from } of steps)
+  addValues(own, (name) => !filled.some((one) => one.name === name))
+  for (const { from } of dropped.length > 0 ? steps.toReversed() : [])
     if (texts.size < limit)
-      addValues(layoutOf({ bytes: from.bytes, spec: { ...spec, version: from.version }, formats }))
-  return [...(texts.size > 0 ? texts : blanks)]
+      addValues(layoutOf({ bytes: from.bytes, spec: { ...spec, version: from.version }, formats }), (name) =>
+        dropped.includes(name),
+      )
+  const words = texts.size > 0 || hasSecrets(own) ? [] : listNewWords(own, unedited!.bytes)
+  return [...(texts.size > 0 ? texts : words.length > 0 ? words : blanks)].slice(0, limit)
+}
+
+/** What a malformed frame has in place of values: the words in the bytes that were not decoded. */
+function listNewWords(layout: Layout, unedited: Uint8Array): string[] {
+  const stop = layout.rowCount - 1
+  if (stop < 0 || layout.shape(stop).role !== 'undecoded') return []
+  const old = utf8Decode(unedited)
+  const words =
+    utf8Decode(layout.bytes.subarray(layout.start(stop), layout.start(stop) + MAX_SEARCHED_BYTES)).match(
+      /[\w.-]{4,}/g,
+    ) ?? []
+  return words.filter((word) => !old.includes(word)).map((word) => truncate(`"${word}"`))
 }
 
 const truncate = (text: string): string =>

@@ -138,7 +138,7 @@ test('a login is stored masked, the page says so, and its link leaves the addres
 test('Show secrets ends with its document', async ({ page }) => {
   await paste(page, LOGIN)
   await page.getByRole('button', { name: 'Show secrets' }).click()
-  await box(page).fill(`${LOGIN} `.replace('00000007', '00000008'))
+  await pressPaste(page, LOGIN.replace('00000007', '00000008'))
   await page.getByRole('button', { name: 'Show secrets' }).click()
   await page.getByRole('button', { name: 'New', exact: true }).click()
   await box(page).fill(LOGIN)

@@ -82,6 +82,20 @@ describe('the editor', () => {
     expect((await list())[0]!.values).toEqual(['MaxWaitMs 750', 'MinBytes 77', 'MaxBytes 77'])
   })
 
+  it('names no value that was overwritten in another version, and the words of a malformed frame', async () => {
+    const { exchange, list } = await createBrowser('api/Heartbeat/?v=4&values=example')
+    await set(exchange, 'body.GroupId', 'first')
+    await set(exchange, 'body.GroupInstanceId', 'hidden')
+    exchange.setVersion(2)
+    await set(exchange, 'body.GroupId', 'second')
+    expect((await list())[0]!.values).toEqual(['GroupId "second"', 'GroupInstanceId "hidden"'])
+    exchange.reset()
+    await set(exchange, 'body.GroupId', 'broken')
+    const { bytes, layout } = exchange.request.store.getState()
+    exchange.request.write(bytes.with(layout.start(layout.row('body.GroupId')), 0x7f), 'run')
+    expect((await list()).map(({ values }) => values)).toContainEqual(['"broken"'])
+  })
+
   it.each([1, 3, 500])('gives a hidden value back to its own row after a reload, with %i others', async (count) => {
     const partitions = Array.from({ length: count + 1 }, (_, partition) => ({
       partition,

@@ -1,6 +1,6 @@
 /** Stores the files of a conversation, so that Recent documents and a reload can open them again. */
 import { createStore } from 'zustand/vanilla'
-import { beginsWithBatch, captureForm, formatNumber, storedKind, sumOf } from '../../../../codec/index.ts'
+import { beginsWithBatch, captureForm, formatQuantity, storedKind, sumOf } from '../../../../codec/index.ts'
 import { documentOf, keyOf, newId, type WriteFailure } from '../../../document/stored-documents.ts'
 import { captureHref } from '../../../features/conversation/samples.ts'
 import { bundledFiles, openedFiles, readFromStore } from '../../../features/conversation/stored-files.ts'
@@ -66,7 +66,7 @@ async function addRecord(
   const known = await storedDocuments.find(document)
   // A second copy would need room again. And `wirescope serve` can have served a text, now edited, at this URL.
   if (known && (known.kind === 'edited' || (known.title === name && known.size === size))) return undefined
-  const about = log ? 'Log files' : `${formatNumber(exchanges)} exchanges`
+  const about = log ? 'Log files' : formatQuantity(exchanges, 'exchange')
   const info = { id: newId(), href: captureHref(name), title: name, about, size, kind: 'file' } as const
   const place = known ? { document: documentOf(known), continues: [keyOf(known)] } : { document, continues: [] }
   const result = await storedDocuments.add({ ...info, ...place, changedAt: Date.now() }, { files })

@@ -33,7 +33,9 @@ export function StorageLine({ className }: { readonly className: string }) {
   return (
     <p className={`stored-line ${className}`}>
       <Phrase>{place === 'none' && found.hasWords ? `${stored} A reload loses the text${reason}.` : stored}</Phrase>
-      {mayKeep && <Button onClick={keep}>Keep the text</Button>}
+      {mayKeep && (
+        <Button onClick={keep}>{secrecy === 'secret' ? 'Keep the text, with its password' : 'Keep the text'}</Button>
+      )}
     </p>
   )
 }
