@@ -2,6 +2,7 @@
 import { formatValue, hasSecrets, utf8Decode, type Layout, type Role, type Value } from '../../codec/index.ts'
 import { type DocumentSource, layoutOf } from './source.ts'
 
+export const MAX_LISTED_VALUES = 3
 const MAX_VALUE_LENGTH = 32
 const MAX_SEARCHED_BYTES = 1024
 /** Lengths, counts and checksums only follow an edit. */
@@ -19,9 +20,13 @@ function forEachValue(layout: Layout, visit: (name: string, value: Value, row: n
   }
 }
 
-const knownValues = new WeakMap<Uint8Array, ReadonlyMap<string, ReadonlySet<Value>>>()
+type Values = ReadonlyMap<string, ReadonlySet<Value>>
 
-function listValues(frame: DocumentSource): ReadonlyMap<string, ReadonlySet<Value>> {
+const knownValues = new WeakMap<Uint8Array, Values>()
+/** By the names of what a step hides, which stay the same array through its edits. */
+const hiddenValues = new WeakMap<readonly string[], readonly string[]>()
+
+function listValues(frame: DocumentSource): Values {
   if (!knownValues.has(frame.bytes)) {
     const values = new Map<string, Set<Value>>()
     forEachValue(layoutOf(frame), (name, value) => {
@@ -34,31 +39,40 @@ function listValues(frame: DocumentSource): ReadonlyMap<string, ReadonlySet<Valu
 }
 
 /**
- * Up to `limit` values that the unedited frame has in no field of that name, such as `GroupId "shop"`. So an element
+ * Some values that the unedited frame has in no field of that name, such as `GroupId "shop"`. So an element
  * that has only moved is none.
  */
-export function describeEdits(frame: DocumentSource, own: Layout, limit: number): string[] {
+export function describeEdits(frame: DocumentSource, own: Layout): string[] {
   const { unedited, spec, formats, steps = [] } = frame
   const before = listValues({ ...unedited!, formats })
+  const last = steps.at(-1)?.to
+  const shown = listEdited(own, before, (name) => !last?.filled?.some((one) => one.name === name))
+  if (last && !hiddenValues.has(last.dropped)) {
+    // A frame that is only stepped is its own start.
+    const earlier = last.dropped.length > 0 ? steps.filter(({ from }) => from.bytes !== unedited!.bytes) : []
+    const layouts = earlier.map(({ from }) => layoutOf({ ...from, spec: { ...spec, version: from.version }, formats }))
+    const isHidden = (name: string): boolean => last.dropped.includes(name)
+    hiddenValues.set(
+      last.dropped,
+      layouts.reverse().flatMap((layout) => listEdited(layout, before, isHidden).texts),
+    )
+  }
+  const texts = [...new Set([...shown.texts, ...(last ? hiddenValues.get(last.dropped)! : [])])]
+  const words = texts.length > 0 || hasSecrets(own) ? [] : listNewWords(own, unedited!.bytes)
+  return [texts, words, shown.blanks].find(({ length }) => length > 0) ?? []
+}
+
+function listEdited(layout: Layout, before: Values, isWanted: (name: string) => boolean) {
   const [texts, blanks] = [new Set<string>(), new Set<string>()]
-  const { dropped = [], filled = [] } = steps.at(-1)?.to ?? {}
-  const addValues = (layout: Layout, isWanted: (name: string) => boolean): void =>
-    forEachValue(layout, (name, value, row) => {
-      if (!isWanted(name)) return false
-      const isBlank = BLANK_VALUES.has(value)
-      const isEdited = before.has(name) ? !before.get(name)!.has(value) : !isBlank
-      if (isEdited && (!isBlank || blanks.size < limit))
-        (isBlank ? blanks : texts).add(`${name} ${truncate(formatValue(layout, row).text)}`)
-      return texts.size >= limit
-    })
-  addValues(own, (name) => !filled.some((one) => one.name === name))
-  for (const { from } of dropped.length > 0 ? steps.toReversed() : [])
-    if (texts.size < limit)
-      addValues(layoutOf({ bytes: from.bytes, spec: { ...spec, version: from.version }, formats }), (name) =>
-        dropped.includes(name),
-      )
-  const words = texts.size > 0 || hasSecrets(own) ? [] : listNewWords(own, unedited!.bytes)
-  return [...(texts.size > 0 ? texts : words.length > 0 ? words : blanks)].slice(0, limit)
+  forEachValue(layout, (name, value, row) => {
+    const known = before.get(name)
+    if (known?.has(value) || !isWanted(name)) return false
+    const isBlank = BLANK_VALUES.has(value)
+    if (isBlank && (!known || blanks.size >= MAX_LISTED_VALUES)) return false
+    ;(isBlank ? blanks : texts).add(`${name} ${truncate(formatValue(layout, row).text)}`)
+    return texts.size >= MAX_LISTED_VALUES
+  })
+  return { texts: [...texts], blanks: [...blanks] }
 }
 
 /** What a malformed frame has in place of values: the words in the bytes that were not decoded. */

@@ -1,14 +1,12 @@
 /** The stored form of frames. Their secrets are masked, also in the frames that they were made from. */
 import { ASTERISK, decodeAs, isMasked, type Layout, maskBytes, sumOf, type VersionStep } from '../../codec/index.ts'
-import { describeEdits } from './edited-values.ts'
+import { describeEdits, MAX_LISTED_VALUES } from './edited-values.ts'
 import { findSecretsToMask, type ShownFrame } from './stored-secrets.ts'
 import type { StoredInfo } from './stored-documents.ts'
 import { type DocumentSource, layoutOf, NO_FORMATS } from './source.ts'
 
 /** Its property names must not change. Releases up to 2.0.0 store only `bytes`, `formats` and, in a paste, `spec`. */
 export type StoredFrame = Omit<DocumentSource, 'topicNames'>
-
-const MAX_LISTED_VALUES = 3
 
 /** Writes the frames of one record, and gathers what its metadata says about them. */
 export class FrameWriter {
@@ -44,7 +42,7 @@ export class FrameWriter {
     }
     this.#isMasked ||= lengths.size > 0
     const room = MAX_LISTED_VALUES - this.#values.length
-    if (unedited && room > 0) this.#values.push(...describeEdits(stored, layoutOfStored(stored, frame), room))
+    if (unedited && room > 0) this.#values.push(...describeEdits(stored, layoutOfStored(stored, frame)).slice(0, room))
     return stored
   }
 

@@ -65,10 +65,16 @@ export type ShownFrame = DocumentSource | DocumentState
 
 const getLayout = (frame: ShownFrame): Layout => ('layout' in frame ? frame.layout : layoutOf(frame))
 
+/** Each save has the same earlier frames again, and nearly all have no secret. */
+const withoutSecrets = new WeakMap<Uint8Array, DocumentSource['formats']>()
+
 /** `frame` is `shown` itself, or one that it was made from. */
 export function findSecretsToMask(frame: ShownFrame, shown: ShownFrame): Range[] {
+  if (recognisedLate.size === 0 && withoutSecrets.get(frame.bytes) === frame.formats) return []
   const layout = getLayout(frame)
-  const own = ('layout' in frame ? documentSecrets(frame) : findSecrets(layout)).filter(isSecret)
+  const all = 'layout' in frame ? documentSecrets(frame) : findSecrets(layout)
+  if (all.length === 0 && frame.formats.size === 0) withoutSecrets.set(frame.bytes, frame.formats)
+  const own = all.filter(isSecret)
   const late = frame === shown ? new Map<string, Range[]>() : listRecognised(layout)
   // A name can pass for a secret's while it is typed. A value that is shown unmasked by now is none.
   const masked = late.size > 0 ? findSecretsToMask(shown, shown) : []
