@@ -1,11 +1,11 @@
 /** The paste page while it is empty: what stands above, inside and below the text box. */
+import { Suspense } from 'react'
 import samples from 'virtual:thumbnails/samples'
 import { captureHref } from '../../../features/conversation/samples.ts'
 import { acceptAndShow } from '../../../features/paste/paste-and-drop.ts'
 import { usePaste } from '../../../features/paste/paste.ts'
 import { FINDING_SAMPLE, PASTE_SAMPLES, type PasteSample } from '../../../features/paste/sample-texts.ts'
 import { loadSample } from '../../../features/paste/samples.ts'
-import { Suspense } from 'react'
 import { useIsHydrated } from '../../../ui/use-is-hydrated.ts'
 import { RecentDocuments } from '../lazy-parts.ts'
 import type { Thumbnails } from '../../../features/thumbnail/drawing.ts'
@@ -14,6 +14,7 @@ import { COMPARE_HREF } from '../../../routing/router.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
 import { Phrase } from '../../../ui/phrase.tsx'
 import { replaceByFiles } from './insert-text.ts'
+import '../../../features/recent/recent-documents.css'
 import './paste-start.css'
 
 const THUMBNAILS = samples as Thumbnails
