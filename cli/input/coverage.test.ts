@@ -129,7 +129,8 @@ describe('the records of a batch with a wrong CRC', () => {
 
   it('are not marked if masking has changed them', async () => {
     const value = utf8Encode('{"properties":{"db.password":"hunter2"}}')
-    const frame = produce('connect-configs', await encodeRecords([{ records: [{ key: null, value }] }]))
+    const key = utf8Encode('connector-orders')
+    const frame = produce('connect-configs', await encodeRecords([{ records: [{ key, value }] }]))
     const { status, out } = await run('records', (await run('frames -f pcapng', frame)).bytes)
     expect([status, out.includes('****'), out.includes('CRC')]).toEqual([0, true, false])
   })

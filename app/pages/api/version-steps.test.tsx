@@ -1,6 +1,11 @@
 import { screen, waitFor } from '@testing-library/react'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { chooseVersion, find, findAll, inspector, renderApp, row, textOf, type } from '../../testing/render-app.tsx'
+
+// Without a storage, the notice of a failed save would appear at some time during a test.
+vi.mock('../../document/database.ts', async () => ({
+  createDatabaseStorage: (await import('../../testing/memory-storage.ts')).createMemoryStorage,
+}))
 
 const mark = (path: string) => find('.row-step', row('request', path))
 

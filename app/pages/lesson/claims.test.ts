@@ -197,7 +197,8 @@ it('names the methods of compression and the Kafka that responded', () => {
   const named = [...textOf(findFrame('compression')).matchAll(/(\d)\sis (\w+)/g)]
   expect(compressionsFor(2)).toMatchObject(named.map(([, id, name]) => ({ id: Number(id), name })))
   expect(hexAt(layoutOf(findFrame('compression')), `${PRODUCED}.compressedRecords`)).toMatch(/^1f8b/)
-  const [, kafka] = /<version>(\d+\.\d+\.\d+)<\/version>/.exec(readFileSync('scripts/kafka/pom.xml', 'utf8')) ?? []
+  const pom = readFileSync('scripts/kafka/pom.xml', 'utf8')
+  const [, kafka] = /kafka_[\d.]+<\/artifactId>\s*<version>([\d.]+)</.exec(pom) ?? []
   expect(textOf(findFrame('versions'))).toContain(`Apache Kafka ${String(kafka)}`)
 })
 
