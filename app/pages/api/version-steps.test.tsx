@@ -1,11 +1,13 @@
 import { screen, waitFor } from '@testing-library/react'
-import { expect, test, vi } from 'vitest'
+import { beforeEach, expect, test, vi } from 'vitest'
+import { storedDocuments } from '../../features/recent/site-storage.ts'
 import { chooseVersion, find, findAll, inspector, renderApp, row, textOf, type } from '../../testing/render-app.tsx'
 
 // Without a storage, the notice of a failed save would appear at some time during a test.
-vi.mock('../../document/database.ts', async () => ({
-  createDatabaseStorage: (await import('../../testing/memory-storage.ts')).createMemoryStorage,
-}))
+beforeEach(() => {
+  const add = vi.spyOn(storedDocuments, 'add').mockResolvedValue('stored')
+  return () => add.mockRestore()
+})
 
 const mark = (path: string) => find('.row-step', row('request', path))
 

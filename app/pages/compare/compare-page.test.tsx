@@ -1,16 +1,18 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
-import { expect, test, vi } from 'vitest'
+import { beforeEach, expect, test, vi } from 'vitest'
 import { encodeFrame } from '../../../codec/index.ts'
 import { encodeFragment } from '../../document/link-fragment.ts'
 import { selectionStore } from '../../document/selection.ts'
+import { storedDocuments } from '../../features/recent/site-storage.ts'
 import { PAGES } from '../../page-table.tsx'
 import { choose, find, hex, renderApp, type } from '../../testing/render-app.tsx'
 import { ComparisonModel } from './comparison.ts'
 
 // Without a storage, the notice of a failed save would appear at some time during a test.
-vi.mock('../../document/database.ts', async () => ({
-  createDatabaseStorage: (await import('../../testing/memory-storage.ts')).createMemoryStorage,
-}))
+beforeEach(() => {
+  const add = vi.spyOn(storedDocuments, 'add').mockResolvedValue('stored')
+  return () => add.mockRestore()
+})
 
 const summary = () => document.querySelector('.compare-bar [role=status]')!.textContent
 const messages = () => [...document.querySelectorAll('.pane-message')].map(({ textContent }) => textContent)
