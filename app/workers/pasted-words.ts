@@ -8,19 +8,13 @@ import {
   isFramed,
   isInputProblem,
   isMeantAsMessage,
-  listInputForms,
+  isReadBy,
   overlaps,
   type Range,
+  showsTextAs,
   utf8Encode,
 } from '../../codec/index.ts'
 import type { FoundFrame, InputResult } from './paste-types.ts'
-
-const STRING_FORMS: readonly InputForm[] = ['binary', 'quoted-string', 'json-string', 'escapes', 'bit-string', 'strace']
-/** The forms in which a value can stand in the text as it is. */
-const LEGIBLE_FORMS = new Set([
-  ...STRING_FORMS,
-  ...listInputForms().flatMap(({ form, group }) => (group === 'Logs' || group === 'Records' ? form : [])),
-])
 
 const formOf = ({ parsed }: InputResult, { chunk }: FoundFrame): InputForm | undefined =>
   isInputProblem(parsed) ? undefined : (parsed.chunks[chunk]?.form ?? parsed.form)
@@ -30,7 +24,11 @@ function countsAsWords(found: InputResult, frame: FoundFrame): boolean {
   const { printed, sure, spec, isTextGuessed } = frame
   if (printed) return true
   const isKafka = sure && (isFramed(spec) || spec.format === 'recordset')
-  return !isKafka && !isMeantAsMessage(frame) && (isTextGuessed === true || LEGIBLE_FORMS.has(formOf(found, frame)!))
+  return (
+    !isKafka &&
+    !isMeantAsMessage(frame) &&
+    (isTextGuessed === true || showsTextAs(formOf(found, frame), 'string', 'plain'))
+  )
 }
 
 const WORD = /[\p{L}\p{N}_+/]+/gu
@@ -88,7 +86,7 @@ function isOnlyBytes(text: string, found: InputResult, part: Range = { start: 0,
   )
   if (isSkipped || own.some(({ kind }) => kind === 'error')) return false
   if (ownFrames.some(({ isWords }) => isWords)) return false
-  const hasBase64 = ownFrames.some((frame) => formOf(found, frame)?.startsWith('base64'))
+  const hasBase64 = ownFrames.some((frame) => isReadBy(formOf(found, frame), 'base64'))
   const base64 = hasBase64 ? ownFrames.map(({ bytes }) => Math.ceil((4 * bytes.length) / 3)) : []
   let room = base64.reduce((sum, length) => sum + length, 0)
   let characters: string | undefined

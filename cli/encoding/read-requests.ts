@@ -7,14 +7,14 @@ import {
   encodeFrame,
   formatQuantity,
   type FoundFrame,
+  hasTrait,
   InputError,
-  type InputForm,
   isBroken,
   isInputProblem,
   parseInput,
+  plainBytes,
   sameBytes,
   textInBytes,
-  plainBytes,
 } from '../../codec/index.ts'
 import { fileArgument, findApi, textOption } from '../process/arguments.ts'
 import { type Arguments, UsageError } from '../process/command.ts'
@@ -32,8 +32,6 @@ import { ProgressLine } from '../process/progress.ts'
 
 /** All of it is checked before anything is sent, so it is in memory. */
 const MAX_INPUT_BYTES = 256 * 2 ** 20
-/** JSON that is no body, whatever `--api` says. */
-const JSON_WITH_BYTES: readonly InputForm[] = ['request-log', 'node-buffer-json', 'frame-lines']
 
 const NOT_WHOLE =
   'Nothing was sent: a request in the input is incomplete, or its secrets are masked (see --show-secrets).'
@@ -106,7 +104,7 @@ function hasBodies(text: string, { api }: EncodeOptions): boolean {
   // Only that reader can distinguish masks from real asterisks.
   if (parsed.form === 'frame-lines' && text.includes('**')) return true
   if (parsed.form !== 'request-log' && /"body"\s*:/.test(text)) return true
-  return api !== undefined && !JSON_WITH_BYTES.includes(parsed.form)
+  return api !== undefined && !hasTrait(parsed.form, 'json')
 }
 
 /** Refuses a line of `frames` whose version was edited, and notes other edits. */

@@ -22,6 +22,7 @@ import type { SizeMeaning, Understood } from './model/understood.ts'
 import { listFormsIn } from './model/parsed-input.ts'
 import { CLIENT_LABELS } from './prose/clients.ts'
 import { formatWayToBytes, GET_BYTES_PAGE } from './prose/get-bytes.ts'
+import { hasTrait } from './model/input-forms.ts'
 
 const quoted = (token: string): string => quotedText(token, 40)
 
@@ -185,7 +186,7 @@ function describeOddNumbers(numbers: readonly OddNumber[]): string[] {
 
 /** Sentences on how the text was read, where that can change the result. */
 export function describeReading({ form, skipped, chunks }: DescribedInput): string[] {
-  const prefix = LOG_FORMS.includes(form) ? undefined : skipped.find(({ why }) => why === 'line-prefix')
+  const prefix = hasTrait(form, 'prefixed') ? undefined : skipped.find(({ why }) => why === 'line-prefix')
   const width = chunks.find(({ recordsLengthWidth }) => recordsLengthWidth)?.recordsLengthWidth
   return [
     prefix && 'Line prefixes were removed.',
@@ -206,9 +207,6 @@ export const DEPENDS_ON_READING = 'This depends on how the text was read, which 
 interface DescribedInput extends Pick<ParsedInput, 'form' | 'skipped'> {
   readonly chunks: readonly Omit<InputChunk, 'bytes'>[]
 }
-
-/** Their entries are found anywhere in a line, so a prefix makes no difference. */
-const LOG_FORMS: readonly InputForm[] = ['request-log', 'message-log', 'frame-lines', 'text']
 
 /** What a text without bytes says: the most important first. */
 export function formatUnderstood({ kind, facts }: Understood): string[] {

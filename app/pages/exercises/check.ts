@@ -7,20 +7,21 @@
 import {
   decodeAs,
   diagnose,
+  type Diagnosis,
   encodeScalar,
   getApi,
+  hasTrait,
   hexDigits,
   hexEncode,
   isInputProblem,
   labelValue,
+  type Layout,
   openAllCompressed,
   parseInput,
+  parseTypedHex,
   quotedText,
   sameBytes,
   utf8Decode,
-  type Diagnosis,
-  type Layout,
-  parseTypedHex,
 } from '../../../codec/index.ts'
 import { withFieldNames } from '../../text/row-labels.ts'
 import type { Exercise } from './exercises.ts'
@@ -30,9 +31,6 @@ export const REQUEST_SPEC = { format: 'size+header+body', side: 'request' } as c
 const SIZE_BYTES = 4
 /** Brokers respond with INVALID_REQUEST to any other software name or version (KIP-511). */
 const SOFTWARE_NAME = /^[a-z\d]([a-z\d.-]*[a-z\d])?$/i
-
-/** Mistyped hex also fits these forms, but would turn into other bytes. */
-const AMBIGUOUS_FORM = /^base64|^decimal|text$/
 
 /** od and hexdump print only hex digits, but start with the offset zero and end with the length, in the same width. */
 function isBareDump(text: string): boolean {
@@ -47,7 +45,7 @@ function parseSolution(text: string): Uint8Array | null {
   const hex = parseTypedHex(text.replace(/(#|\/\/).*/g, ''))
   if (!isBareDump(text) && (hex || /^[\da-f\s]*$/i.test(text))) return hex
   const input = parseInput(text)
-  if (isInputProblem(input) || AMBIGUOUS_FORM.test(input.form) || input.chunks.length !== 1) return null
+  if (isInputProblem(input) || hasTrait(input.form, 'lenient') || input.chunks.length !== 1) return null
   return input.skipped.some(({ why }) => why !== 'comment' && why !== 'code') ? null : input.chunks[0]!.bytes
 }
 

@@ -1,24 +1,25 @@
 /**
- * All forms of text: the reader of each, and the order that breaks ties on a text of unknown form.
+ * The readers of all forms, and the order that breaks ties on a text of unknown form.
  * To add a form:
  *
- * 1. Add its name to `InputForm` in `parsed-input.ts`, and its label to `form-labels.ts`.
+ * 1. Add its name to `InputForm`. The compiler then asks for its row in `model/input-forms.ts`, and for a new reader's
+ * entry in `NAMED_READERS`.
  * 2. Write a `FormReader` (`form-reader.ts`) that collects the bytes in a `ByteSink`; `json/buffers.ts` is an example.
- * 3. List the reader in `READERS`, before any that accepts more kinds of text, and in `OWN_READERS`, for when
- * the user chooses the form. The compiler checks neither. `READERS` sees the text after `CLEANUP_STEPS` in
- * `cleanup.ts`. A reader of a log's entries goes in `ENTRY_READERS` instead, and gives each chunk its `extent`.
+ * 3. To have the form detected, list the reader in `READERS`, before any that accepts more kinds of text. `READERS`
+ * sees the text after `CLEANUP_STEPS` in `cleanup.ts`. A reader of a log's entries goes in `ENTRY_READERS` instead, and
+ * gives each chunk its `extent`.
  * 4. Test it with `parseInput`, and name it in docs/input-formats.md.
  */
 import { KEY_LOG_LINE } from '../model/key-log-line.ts'
 import { readBareFrames, readBareRows } from '../dumps/bare-rows.ts'
 import { readFieldRows } from '../dumps/field-rows.ts'
-import { DUMP_FORMS, readHexDump } from '../dumps/hex-dump.ts'
+import { readHexDump } from '../dumps/hex-dump.ts'
 import { readFrameLines } from '../json/frame-lines.ts'
 import { readNodeBuffer, readNodeBufferJson } from '../json/buffers.ts'
 import { readRequestLog } from '../json/request-log.ts'
 import { readMessageLog } from '../logs/message-log.ts'
 import { mayHoldBitString, readBitStrings } from '../literals/bit-strings.ts'
-import { LIST_FORMS, readNumberLists } from '../literals/number-lists.ts'
+import { readNumberLists } from '../literals/number-lists.ts'
 import type { InputForm } from '../model/parsed-input.ts'
 import { readBase64, readBase64InText, readBrokenBase64, readOnlyWord } from '../plain/base64.ts'
 import { readHexInText } from '../plain/hex-in-text.ts'
@@ -30,10 +31,10 @@ import { readFollowStream } from '../streams/follow-stream.ts'
 import { readFollowYaml } from '../streams/follow-yaml.ts'
 import { readStrace } from '../streams/strace.ts'
 import { readBareEscapes, readOneString, readStringLiterals } from '../strings/string-literals.ts'
-import { TOOL_FORMS } from '../printed/shapes.ts'
 import { readToolOutput } from '../tools/tool-output.ts'
 import { readVersionList } from '../logs/version-list.ts'
 import { readDumpLog, readLoneSize, readSizeInMessage, readUnsupportedVersion } from '../prose/understood.ts'
+import { INPUT_FORMS, type ReaderName } from '../model/input-forms.ts'
 
 const PEM_PRIVATE_KEY = /^-----BEGIN ((?:[A-Z]{2,9} )?PRIVATE KEY)-----[ \t\r]*$/m
 
@@ -109,75 +110,30 @@ const readDump: FormReader = (source, forced) => {
   return read && 'problem' in read ? (readBareRows(source, forced) ?? read) : read
 }
 
-/** The reader of a form that was chosen. */
-export function readerOf(form: InputForm): FormReader {
-  if (DUMP_FORMS.includes(form)) return readDump
-  if (TOOL_FORMS.includes(form)) return readToolOutput
-  if (LIST_FORMS.includes(form)) return readNumberLists
-  return OWN_READERS[form] ?? readSizeInMessage
-}
-
-const OWN_READERS: Partial<Record<InputForm, FormReader>> = {
+const NAMED_READERS: Readonly<Record<ReaderName, FormReader>> = {
   // Binary data is not text: findFrames takes it directly.
-  binary: () => undefined,
-  capture: () => undefined,
+  none: () => undefined,
   hex: readHex,
-  'hex-in-text': readHexInText,
+  hexInText: readHexInText,
+  base64: readBase64Anywhere,
+  dump: readDump,
   fields: readFieldRows,
   strace: readStrace,
-  base64: readBase64Anywhere,
-  base64url: readBase64Anywhere,
-  'follow-hex': readFollowStream,
-  'follow-raw': readFollowStream,
-  'follow-yaml': readFollowYaml,
-  'bit-string': readBitStrings,
-  'node-buffer': readNodeBuffer,
-  'node-buffer-json': readNodeBufferJson,
-  'quoted-string': readStringLiterals,
-  'json-string': readStringLiterals,
+  follow: readFollowStream,
+  yaml: readFollowYaml,
+  list: readNumberLists,
+  bits: readBitStrings,
+  buffer: readNodeBuffer,
+  bufferJson: readNodeBufferJson,
+  string: readStringLiterals,
   escapes: readBareEscapes,
-  'request-log': readRequestLog,
-  'message-log': readMessageLog,
-  'version-list': readVersionList,
-  'frame-lines': readFrameLines,
+  requestLog: readRequestLog,
+  messageLog: readMessageLog,
+  versions: readVersionList,
+  frameLines: readFrameLines,
+  tool: readToolOutput,
+  prose: readSizeInMessage,
 }
 
-const LISTS: readonly InputForm[] = ['decimal-list', 'hex-list']
-const STRINGS: readonly InputForm[] = ['quoted-string', 'json-string']
-
-/** Forms that may have been meant when a text was read as another: tried in this order, and offered where they fit. */
-export const RELATED_FORMS: Partial<Record<InputForm, readonly InputForm[]>> = {
-  hex: ['base64', 'decimal-list', 'xxd', 'hexdump', 'text'],
-  'hex-in-text': ['hex', 'base64', 'quoted-string', 'decimal-list'],
-  base64: ['hex', 'hex-in-text'],
-  base64url: ['hex', 'hex-in-text'],
-  xxd: ['xxd-little-endian'],
-  'xxd-little-endian': ['xxd'],
-  hexdump: ['xxd', 'od-octal-words'],
-  'od-hex-words': ['xxd'],
-  'od-big-endian': ['od-hex-words'],
-  'od-octal': ['od-characters', 'od-decimal'],
-  'od-decimal': ['od-characters', 'od-hex'],
-  'od-characters': ['od-octal'],
-  'hex-dump': ['xxd', 'hexdump'],
-  wireshark: ['hex'],
-  'decimal-list': LISTS,
-  'hex-list': LISTS,
-  'rust-literal': LISTS,
-  'javascript-literal': LISTS,
-  'python-literal': LISTS,
-  'go-literal': LISTS,
-  'java-literal': LISTS,
-  'quoted-string': STRINGS,
-  'json-string': STRINGS,
-  escapes: ['quoted-string'],
-  'node-buffer': ['hex-in-text'],
-  'node-buffer-json': ['decimal-list'],
-  'request-log': ['base64'],
-  'kcat-json': ['kcat-json-latin1'],
-  'kcat-json-latin1': ['kcat-json'],
-  'kcat-json-cp437': ['kcat-json-cp850', 'kcat-json'],
-  'kcat-json-cp850': ['kcat-json-cp437', 'kcat-json'],
-  'json-records': ['rest-proxy'],
-  text: ['hex', 'hex-in-text'],
-}
+/** The reader of a form that was chosen. */
+export const readerOf = (form: InputForm): FormReader => NAMED_READERS[INPUT_FORMS[form].reader]

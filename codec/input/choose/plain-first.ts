@@ -8,9 +8,7 @@ import { int32At } from '../../bytes/numbers.ts'
 import { LONE_RECORD } from '../../nested/lone-record.ts'
 import { extentOf } from '../model/claims.ts'
 import { hasDumpShape } from '../dumps/dump-shape.ts'
-import { DUMP_FORMS } from '../dumps/hex-dump.ts'
 import type { Reading } from '../model/form-reader.ts'
-import { LIST_FORMS } from '../literals/number-lists.ts'
 import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from '../model/parsed-input.ts'
 import { MAX_SMALL_NUMBER, PROOF, type Proof, proofOf } from '../proof/proof.ts'
 import { isStructured } from './rank-readings.ts'
@@ -20,6 +18,7 @@ import { beginWithRequest, hasRequestHeader, sizesOf } from '../proof/whole-fram
 import { readPlainBase64 } from '../plain/base64.ts'
 import { areUniform, findHexGroups, widthOf } from '../model/hex-groups.ts'
 import { readPlainHex } from '../plain/plain-hex.ts'
+import { isReadBy } from '../model/input-forms.ts'
 
 export type Parsed = ParsedInput | InputProblem
 
@@ -43,7 +42,7 @@ export const bytesOf = ({ chunks }: Reading): Uint8Array =>
 
 /** All bytes of a text in one chunk; undefined if it is not plain, or another form is chosen. */
 export function readPlain(source: SourceText, form?: InputForm): Reading | undefined {
-  if (form === 'base64' || form === 'base64url') return readPlainBase64(source, form)
+  if (isReadBy(form, 'base64')) return readPlainBase64(source, form)
   if (form !== undefined && form !== 'hex') return undefined
   const read = isWholeHex(source) ? readPlainHex(source, 'hex') : undefined
   const hex = read && !('problem' in read) ? read : undefined
@@ -102,13 +101,13 @@ export function isBetterThanPlain(source: SourceText, other: Reading, plain: Uin
   // Its length and three zeros look like a line number and a size.
   if (!first || LONE_RECORD.fits(plain)) return false
   const isDump = other.chunks.some(
-    (chunk) => DUMP_FORMS.includes(chunk.form ?? other.form) && hasDumpShape(source, extentOf(chunk)),
+    (chunk) => isReadBy(chunk.form ?? other.form, 'dump') && hasDumpShape(source, extentOf(chunk)),
   )
   // The prefix 0b is hex too.
   if (isDump || other.form === '0x-list') return true
   // The readers of lists, of hex among words and of comments pick their runs. Without some from the middle, a size can fit by chance.
   const dropsComment = other.skipped.some(({ why }) => why === 'comment')
-  const isPicked = other.form === 'hex-in-text' || LIST_FORMS.includes(other.form) || dropsComment
+  const isPicked = other.form === 'hex-in-text' || isReadBy(other.form, 'list') || dropsComment
   if (isPicked && !hexEncode(plain, ' ').includes(hexEncode(first.bytes, ' '))) return false
   const [proof, ownProof] = [proofOf(first.bytes), proofOf(plain)]
   if (proof <= ownProof || proof < minProof(source, other, form)) return false
@@ -116,9 +115,9 @@ export function isBetterThanPlain(source: SourceText, other: Reading, plain: Uin
   // Hex is hardly ever in groups that are octal words too, so their right size outweighs a header.
   if (other.form === 'od-octal-words' && proof === PROOF.proven) return true
   // Without padding, the lines of several messages look like one block.
-  if (other.form.startsWith('base64') && proof === PROOF.proven) return true
+  if (isReadBy(other.form, 'base64') && proof === PROOF.proven) return true
   if (ownProof === PROOF.header) return hasRequestHeader(first.bytes, 4)
-  const mayBeSwapped = DUMP_FORMS.includes(other.form) && !beginWithRequest(first.bytes)
+  const mayBeSwapped = isReadBy(other.form, 'dump') && !beginWithRequest(first.bytes)
   return !mayBeSwapped || !hasLittleEndianSize(source, plain)
 }
 

@@ -6,7 +6,7 @@ import { sumOf } from '../../bytes/lists.ts'
 import type { Range } from '../../bytes/range.ts'
 import { extentOf, type Item, keepOnly, overlap, sumLengths } from '../model/claims.ts'
 import { hasDumpShape } from '../dumps/dump-shape.ts'
-import { DUMP_FORMS, readHexDump } from '../dumps/hex-dump.ts'
+import { readHexDump } from '../dumps/hex-dump.ts'
 import type { FormReader, ReaderResult, Reading } from '../model/form-reader.ts'
 import { NEEDS_PROOF, READERS } from './forms.ts'
 import { markLoggedData } from '../proof/logged-values.ts'
@@ -16,6 +16,7 @@ import { isProven, PROOF, type Proof, proofOf, ZERO_BYTES } from '../proof/proof
 import { prependSize } from './size-apart.ts'
 import { endsRow, type SourceText } from '../model/source-text.ts'
 import { beginWithRequest, hasRequestHeader } from '../proof/whole-frames.ts'
+import { isReadBy } from '../model/input-forms.ts'
 
 /** A chunk, and where it is in the text. */
 interface Part extends Range {
@@ -70,7 +71,7 @@ function propose(read: FormReader, source: SourceText, isFirst = false): ReaderR
   const found = read === readHexDump && isReading(proposed) ? withoutPlainHex(source, proposed) : proposed
   if (!found || 'problem' in found) return found
   const payloads = markLoggedData(source, withPayloads(source, found))
-  const reading = isFirst || found.form.startsWith('base64') ? prependSize(source, payloads) : payloads
+  const reading = isFirst || isReadBy(found.form, 'base64') ? prependSize(source, payloads) : payloads
   if (NEEDS_PROOF.includes(read) && !isWhollyProven(reading)) return undefined
   return source.log ? source.log.strays.drop(source, reading) : reading
 }
@@ -175,14 +176,13 @@ function findBeyondProblem(parts: readonly Part[], { offset, form }: InputProble
 function findBetterParts(source: SourceText, parts: readonly Part[], first: Reading, { form }: Reading): Part[] {
   const own = partsOf(first)
   // A line of hex is valid base64 too, and so can be read together with the base64 beside it.
-  const isHexInBase64 = form === 'hex-in-text' && first.form.startsWith('base64')
+  const isHexInBase64 = form === 'hex-in-text' && isReadBy(first.form, 'base64')
   const strongest = Math.max(PROOF.none, ...own.map(({ proof }) => proof))
   return parts.filter((part) => {
     const rivals = own.filter((one) => overlap(one, part))
     if (isHexInBase64 && part.proof === PROOF.proven && rivals.every(({ proof }) => proof < PROOF.firstFrame))
       return true
-    if (rivals.length > 0)
-      return rivals.every((rival) => replaces(source, parts, rival, DUMP_FORMS.includes(first.form)))
+    if (rivals.length > 0) return rivals.every((rival) => replaces(source, parts, rival, isReadBy(first.form, 'dump')))
     return part.proof > strongest && (part.proof === PROOF.proven || beginWithRequest(part.chunk.bytes))
   })
 }

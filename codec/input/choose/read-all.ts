@@ -17,7 +17,6 @@ import {
   sumLengths,
   withoutClaimed,
 } from '../model/claims.ts'
-import { DUMP_FORMS } from '../dumps/hex-dump.ts'
 import { type ReaderResult, type Reading, Skips } from '../model/form-reader.ts'
 import { ENTRY_READERS } from './forms.ts'
 import { isLoggedValue, LIKE_VALUE } from '../proof/logged-values.ts'
@@ -41,6 +40,7 @@ import { SourceText } from '../model/source-text.ts'
 import { RECORD_READERS } from '../tools/tool-output.ts'
 import { readUnwrapped } from '../unwrap/unwrap.ts'
 import { repeatsCorrelationId } from '../proof/whole-frames.ts'
+import { hasTrait, isReadBy } from '../model/input-forms.ts'
 
 /** Bounds the time for a text that has something in every form. */
 const MAX_ROUNDS = 12
@@ -68,15 +68,13 @@ export function readAll(source: SourceText, round = 0): ParsedInput | InputProbl
   return { alternatives: [], ...all }
 }
 
-/** Forms in which a sentence has its ids, hashes and quotations. */
-const FORMS_OF_WORDS = /^(?:hex-in-text|base64|base64url|quoted-string)$/
 /** Fewer bytes look serialised by chance. */
 const MIN_DATA_BYTES = 5
 
 /** Beside whole frames, a word of a sentence counts only if its label or its bytes speak for it. */
 function withoutWordsOfSentences(source: SourceText, reading: Reading): Reading {
   const { form, chunks } = reading
-  if (!FORMS_OF_WORDS.test(form) || !chunks.some(isCertain)) return reading
+  if (!hasTrait(form, 'word') || !chunks.some(isCertain)) return reading
   const isMeant = (chunk: InputChunk, index: number): boolean => {
     const { bytes } = chunk
     const { start, end } = extentOf(chunk)
@@ -207,7 +205,7 @@ function readRest(
   const isMeant = (chunk: InputChunk, form = chunk.form ?? found.form): boolean =>
     mayBeFrame(source, chunk, form, reading.chunks) || (takesValues && isLoggedValue(source, chunk, form))
   const added = keepOnly(source, found, (item) => isCertain(item) || (isChunk(item) && isMeant(item)))
-  const isGuess = (chunk: InputChunk): boolean => !isCertain(chunk) && !DUMP_FORMS.includes(chunk.form ?? found.form)
+  const isGuess = (chunk: InputChunk): boolean => !isCertain(chunk) && !isReadBy(chunk.form ?? found.form, 'dump')
   return { ...added, chunks: added.chunks.map((chunk) => (isGuess(chunk) ? { ...chunk, isGuess: true } : chunk)) }
 }
 
@@ -227,7 +225,7 @@ export function mayBeFrame(
   const isInSentence = /\w\s+\w/.test(before) || (isInt64(source, chunk) && hasWordsAround(source, chunk))
   const startsLikeSize = bytes[0] === 0 && bytes[1] === 0
   return (
-    (DUMP_FORMS.includes(form) && bytes.length >= 2 * MIN_FRAME_BYTES) ||
+    (isReadBy(form, 'dump') && bytes.length >= 2 * MIN_FRAME_BYTES) ||
     (startsLikeSize && (!isInSentence || isLabelledAsBytes(source.text, start)))
   )
 }

@@ -5,13 +5,11 @@
 import { applyTextChanges, readAfter, readAround, readChanged } from '../model/changed-text.ts'
 import { byStart, extentOf, subtract, sumLengths } from '../model/claims.ts'
 import { CLEANUP_STEPS, FIRST_STEPS } from '../cleanup/cleanup.ts'
-import { DUMP_FORMS } from '../dumps/hex-dump.ts'
 import { findInexactRows } from '../dumps/inexact-rows.ts'
 import { problemAt, type ReaderResult } from '../model/form-reader.ts'
-import { ENTRY_READERS, readerOf, RELATED_FORMS, VERBATIM_READERS } from './forms.ts'
+import { ENTRY_READERS, readerOf, VERBATIM_READERS } from './forms.ts'
 import { LABEL_STEPS } from '../cleanup/line-labels.ts'
 import { withoutComments } from '../literals/comments.ts'
-import { LIST_FORMS } from '../literals/number-lists.ts'
 import { findUnreadMessages } from '../logs/unread-messages.ts'
 import { withPayloads } from '../packets/strip.ts'
 import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from '../model/parsed-input.ts'
@@ -22,6 +20,7 @@ import { challenge, chooseReading, isSettled, isWhollyProven } from './rank-read
 import { findSentenceNumbers } from '../by-field/sentence-numbers.ts'
 import { prependSize } from './size-apart.ts'
 import type { SourceText } from '../model/source-text.ts'
+import { hasTrait, isReadBy, INPUT_FORMS } from '../model/input-forms.ts'
 
 type Parsed = ParsedInput | InputProblem
 
@@ -36,24 +35,14 @@ export interface ByteOptions {
 const MAX_COMPARED_LENGTH = 1 << 18
 /** Longer texts are not parsed twice. The readers of lists and of hex still skip their comments. */
 const MAX_COMMENTED_LENGTH = 1 << 19
-const FORMS_WITH_COMMENTS: readonly InputForm[] = [
-  ...LIST_FORMS,
-  'hex',
-  'bit-string',
-  'quoted-string',
-  'json-string',
-  'node-buffer-json',
-]
 
 export function readBytes(pasted: SourceText, options: ByteOptions): Parsed {
   const found = readAfter(FIRST_STEPS, pasted, (source) => parseAmongSentences(source, options))
   return isInputProblem(found) ? found : withGuesses(pasted, found)
 }
 
-const HEX_FORMS: readonly (InputForm | undefined)[] = ['hex', 'hex-list', 'hex-in-text']
-
 const isDoubtfulHex = (found: Parsed): boolean =>
-  HEX_FORMS.includes(found.form) && (isInputProblem(found) || !isWhollyProven(found))
+  hasTrait(found.form, 'hex') && (isInputProblem(found) || !isWhollyProven(found))
 
 /** Where the number of a sentence was read or was in the way, the text is read again with words in place of its numbers. */
 function parseAmongSentences(source: SourceText, options: ByteOptions): Parsed {
@@ -61,7 +50,7 @@ function parseAmongSentences(source: SourceText, options: ByteOptions): Parsed {
   const plain = options.form === undefined && isDoubtfulHex(asPasted) ? withPlainSentences(source) : undefined
   const frames = plain && readChanged(source, plain, (text) => parseLabelled(text, options))
   // In another form, the letters could have become bytes.
-  if (frames && !isInputProblem(frames) && HEX_FORMS.includes(frames.form)) return frames
+  if (frames && !isInputProblem(frames) && hasTrait(frames.form, 'hex')) return frames
   const mayHaveWords = isInputProblem(asPasted) || asPasted.form !== 'hex' || asPasted.skipped.length > 0
   const numbers = mayHaveWords ? findSentenceNumbers(source) : []
   const unread = isInputProblem(asPasted) ? [] : subtract(numbers, asPasted.chunks.map(extentOf).sort(byStart))
@@ -94,7 +83,7 @@ function parseLabelled(source: SourceText, options: ByteOptions): Parsed {
 
 /** Whether the numbers before the lines lead from one row of a dump to the next. */
 const hasAddresses = (source: SourceText, { form, chunks }: ParsedInput): boolean =>
-  DUMP_FORMS.includes(form) &&
+  isReadBy(form, 'dump') &&
   chunks.some(
     (chunk) => chunk.holes.length === 0 && source.lineAt(extentOf(chunk).start) < source.lineAt(extentOf(chunk).end),
   )
@@ -103,7 +92,7 @@ function parseCommented(source: SourceText, options: ByteOptions): Parsed {
   // Only the rest shows whether `#` and `//` begin comments: in dumps, base64 and logs they are data.
   const code = source.text.length <= MAX_COMMENTED_LENGTH ? withoutComments(source) : undefined
   const literal = code && readChanged(source, code, (rest) => parseText(rest, options))
-  if (!literal?.form || !FORMS_WITH_COMMENTS.includes(literal.form)) return parseText(source, options)
+  if (!literal || !hasTrait(literal.form, 'comments')) return parseText(source, options)
   if (!('problem' in literal)) return literal
   // A typing error in commented code is an error, and no reason to search the comments for bytes.
   const whole = parseText(source, options)
@@ -148,17 +137,6 @@ function readAs(source: SourceText, form: InputForm): ReaderResult {
   return found && !('problem' in found) ? withPayloads(source, found) : found
 }
 
-/** Forms in which nothing marks where the bytes begin and end. */
-const UNDELIMITED_FORMS: readonly InputForm[] = [
-  'hex-in-text',
-  'base64',
-  'base64url',
-  'escapes',
-  '0x-list',
-  'hex-list',
-  'decimal-list',
-]
-
 /** The digits of an int64, with their spaces. */
 const MAX_FIELD_LENGTH = 24
 
@@ -177,7 +155,7 @@ function hasExplainedField(source: SourceText, { form, skipped, chunks }: Parsed
 /** Marks the chunks that were picked out of other words without proof. The readers mark those that they joined. */
 function withGuesses(source: SourceText, input: ParsedInput): ParsedInput {
   const { form, skipped, chunks } = input
-  const isPicked = UNDELIMITED_FORMS.includes(form) && skipped.some(({ why }) => why === 'prose' || why === 'code')
+  const isPicked = hasTrait(form, 'undelimited') && skipped.some(({ why }) => why === 'prose' || why === 'code')
   if (!isPicked && !hasExplainedField(source, input)) return input
   return {
     ...input,
@@ -206,7 +184,7 @@ export function alternativesTo(source: SourceText, found: NonNullable<ReaderResu
   const { form } = found
   if (source.text.length > MAX_COMPARED_LENGTH || form === undefined) return []
   const seen = [fingerprint(found)]
-  return (RELATED_FORMS[form] ?? []).filter((other) => {
+  return (INPUT_FORMS[form].related ?? []).filter((other) => {
     if (other === form || isFarFetched(source.text, other)) return false
     const read = readAs(source, other)
     if (!read || 'problem' in read || byteCount(read) * 2 < byteCount(found)) return false

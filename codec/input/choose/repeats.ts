@@ -5,13 +5,13 @@
 import { hexEncode } from '../../bytes/hex.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { extentOf, type Item, keepOnly, merge } from '../model/claims.ts'
-import { DUMP_FORMS } from '../dumps/hex-dump.ts'
 import type { Reading } from '../model/form-reader.ts'
 import type { InputChunk } from '../model/parsed-input.ts'
 import { MIN_FRAME_BYTES, resemblesFrame } from '../proof/proof.ts'
 import { isStructured, MAX_PARTS } from './rank-readings.ts'
 import type { SourceText } from '../model/source-text.ts'
 import { areFrames } from '../proof/whole-frames.ts'
+import { isReadBy } from '../model/input-forms.ts'
 
 /** A size in hex with spaces. Bytes that begin before or behind it are another attempt at the frame. */
 const SIZE_LENGTH = 12
@@ -26,7 +26,7 @@ export function mergeOnce(source: SourceText, known: Reading, found: Reading): R
   const isOtherView = (chunk: InputChunk, dump: InputChunk): boolean => {
     const line = source.lineAt(extentOf(chunk).start)
     const isInside = line > source.lineAt(extentOf(dump).start) && line <= source.lineAt(extentOf(dump).end) + 1
-    return isInside && DUMP_FORMS.includes(dump.form ?? known.form) && /^ {6,}[\w\\-]{1,22} /.test(source.line(line))
+    return isInside && isReadBy(dump.form ?? known.form, 'dump') && /^ {6,}[\w\\-]{1,22} /.test(source.line(line))
   }
   const isRepeated = (chunk: InputChunk): boolean => {
     const { bytes, form = found.form } = chunk

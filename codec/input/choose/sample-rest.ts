@@ -1,11 +1,11 @@
 /** Reading a long rest with all readers is slow, and most logs have no bytes in theirs. Samples decide whether it is read. */
-import { DUMP_FORMS } from '../dumps/hex-dump.ts'
 import { isPlainlyValue, LIKE_VALUE } from '../proof/logged-values.ts'
 import { isInputProblem } from '../model/parsed-input.ts'
 import { isProven } from '../proof/proof.ts'
 import { readBytes } from './read-bytes.ts'
 import { SourceText } from '../model/source-text.ts'
 import { beginWithRequest } from '../proof/whole-frames.ts'
+import { isReadBy } from '../model/input-forms.ts'
 
 const SAMPLE_LENGTH = 1 << 13
 const MAX_SAMPLES = 16
@@ -58,7 +58,7 @@ function hasBytes(sample: string, takesValues: boolean): boolean {
   const found = readBytes(source, { isRest: true })
   if (isInputProblem(found)) return false
   if (takesValues && found.chunks.some((chunk) => isPlainlyValue(source, chunk, found.form))) return true
-  const isDump = DUMP_FORMS.includes(found.form)
+  const isDump = isReadBy(found.form, 'dump')
   return found.chunks.some(
     ({ bytes, frame }) => !frame && (isProven(bytes) || beginWithRequest(bytes) || (isDump && bytes[0] === 0)),
   )

@@ -1,10 +1,10 @@
 /** Joins a frame with its size where the text shows them apart: `The size is "00 00 00 2b", then 0x00, 0x27, ...`. */
 import { extentOf } from '../model/claims.ts'
-import { DUMP_FORMS } from '../dumps/hex-dump.ts'
 import { MAX_SKIP_TEXT_LENGTH, type Reading, Skips } from '../model/form-reader.ts'
 import type { InputSkip } from '../model/parsed-input.ts'
 import type { SourceText } from '../model/source-text.ts'
 import { areFrames, hasOwnSize, hasRequestHeader } from '../proof/whole-frames.ts'
+import { isReadBy } from '../model/input-forms.ts'
 
 /** Four bytes that no more hex follows, as it does a row's address, or a number with a word that says that it is a size. */
 const SIZE =
@@ -49,10 +49,7 @@ export function prependSize(source: SourceText, read: Reading): Reading {
     for (const { shown, index } of findSizes(source, skip, extentOf(first).start)) {
       // A dump ends with the address after its last byte, which equals its length.
       const isClosingAddress =
-        index === 0 &&
-        /^[\da-f]{8}$/i.test(shown) &&
-        skip.start > extentOf(first).start &&
-        DUMP_FORMS.includes(read.form)
+        index === 0 && /^[\da-f]{8}$/i.test(shown) && skip.start > extentOf(first).start && isReadBy(read.form, 'dump')
       if (
         isClosingAddress ||
         isPrintedLength(source, skip.start + index, shown) ||

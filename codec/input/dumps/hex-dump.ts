@@ -8,31 +8,10 @@ import type { SourceText } from '../model/source-text.ts'
 import { areFrames, beginWithFrame } from '../proof/whole-frames.ts'
 import type { StyleHint } from './infer-style.ts'
 import { type Block, readBlocks } from './read-blocks.ts'
-
-/** What each form of dump fixes about its cells when the user chooses it. */
-const HINTS: Partial<Record<InputForm, StyleHint>> = {
-  xxd: { kind: 'hex', little: false },
-  'xxd-little-endian': { kind: 'hex', little: true },
-  'xxd-binary': { kind: 'binary' },
-  hexdump: { kind: 'hex', little: true },
-  'hexdump-C': { kind: 'hex', little: false },
-  'od-hex': { kind: 'hex', little: false },
-  'od-hex-words': { kind: 'hex', little: true },
-  'od-big-endian': { kind: 'hex', little: false },
-  'od-octal': { kind: 'octal' },
-  'od-octal-words': { kind: 'octal' },
-  'od-decimal': { kind: 'decimal' },
-  'od-characters': { kind: 'characters' },
-  'hex-dump': { kind: 'hex' },
-  tcpdump: { kind: 'hex', little: false },
-  wireshark: { kind: 'hex', little: false },
-}
-
-/** The forms that this reader handles. */
-export const DUMP_FORMS = Object.keys(HINTS) as InputForm[]
+import { INPUT_FORMS } from '../model/input-forms.ts'
 
 export const readHexDump: FormReader = (source, forced) => {
-  const { blocks, skips } = read(source, forced && HINTS[forced])
+  const { blocks, skips } = read(source, forced && INPUT_FORMS[forced].cells)
   const [first] = blocks
   if (!first || blocks.every(({ sink }) => sink.length === 0)) {
     if (forced === undefined) return undefined

@@ -68,20 +68,6 @@ function peerOf(declaration: string): InputDirection | undefined {
   return peer === undefined ? undefined : peer === '1' ? 1 : 0
 }
 
-/** The forms that this reader handles. */
-export const LIST_FORMS: readonly InputForm[] = [
-  '0x-list',
-  'hex-list',
-  'decimal-list',
-  'c-array',
-  'go-literal',
-  'java-literal',
-  'rust-literal',
-  'python-literal',
-  'javascript-literal',
-  'follow-c-arrays',
-]
-
 interface ListWithLanguage {
   readonly list: NumberList
   readonly language: InputForm | undefined

@@ -1,7 +1,6 @@
 /** Decides for one candidate of a long log whether it is a stray. `strays.ts` says what happens to it then. */
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { extentOf } from '../model/claims.ts'
-import { LITERAL_FORMS } from '../proof/logged-values.ts'
 import { hasSmallIntegers, isText, looksSerialised } from '../proof/looks-random.ts'
 import type { InputChunk, InputForm } from '../model/parsed-input.ts'
 import { isProven, PROOF, proofOf } from '../proof/proof.ts'
@@ -16,12 +15,7 @@ import { isStructured } from '../choose/rank-readings.ts'
 import { mayBeFrame } from '../choose/read-all.ts'
 import type { SourceText } from '../model/source-text.ts'
 import { repeatsCorrelationId } from '../proof/whole-frames.ts'
-
-/** Forms that can have a frame on each line. */
-export const LINE_FORMS = /^(?:hex|hex-in-text|base64|base64url|escapes|node-buffer.*|.*-(?:list|literal|string))$/
-
-/** Forms in which tokens are written. */
-const WORD_FORMS = /^(?:hex-in-text|base64|base64url)$/
+import { hasTrait, isReadBy } from '../model/input-forms.ts'
 
 /** Fewer bytes in a literal are a number, such as a key. */
 export const MIN_TOKEN_BYTES = 9
@@ -38,12 +32,12 @@ export function isStray(
   const { text } = source
   const { bytes } = chunk
   const { start, end } = extentOf(chunk)
-  if (isStructured(chunk) || !LINE_FORMS.test(form) || bytes.length > MAX_TOKEN_BYTES) return false
+  if (isStructured(chunk) || !hasTrait(form, 'line') || bytes.length > MAX_TOKEN_BYTES) return false
   const proof = proofOf(bytes)
   if (proof >= PROOF.header || isLabelledAsValue(text, start)) return false
-  if (form.startsWith('base64') && isInJwt(text, start)) return true
+  if (isReadBy(form, 'base64') && isInJwt(text, start)) return true
   if (isText(bytes) && (form !== 'decimal-list' || isReadable(bytes)))
-    return WORD_FORMS.test(form) && (isLabelledAsToken(text, start) || mayBeToken(bytes, form, frames))
+    return hasTrait(form, 'token') && (isLabelledAsToken(text, start) || mayBeToken(bytes, form, frames))
   // An id or a histogram can begin with zeros, and then with about its length.
   const isBareList = form === 'decimal-list' && !isLabelledAsBytes(text, start) && !hasWord(bytes)
   if (isBareList || isLabelledAsId(text, start))
@@ -52,7 +46,7 @@ export function isStray(
   const isZeroByChance = bytes[0] === 0 && bytes.subarray(2, MIN_TOKEN_BYTES).every((byte) => byte > 1)
   const isHash = isZeroByChance && proof < PROOF.firstFrame && !isLabelledAsBytes(text, start)
   if (hasSmallIntegers(bytes) || (!isHash && mayBeFrame(source, chunk, form, frames))) return false
-  if (bytes.length < MIN_TOKEN_BYTES) return !LITERAL_FORMS.test(form)
+  if (bytes.length < MIN_TOKEN_BYTES) return !hasTrait(form, 'literal')
   // Counts and decimal digits are as uneven as serialised data.
   const isNumbers = form === 'decimal-list' ? !hasWord(bytes) : /^\d+$/.test(text.slice(start, end))
   return isNumbers || !looksSerialised(bytes)

@@ -4,9 +4,7 @@ import { int32At } from '../../bytes/numbers.ts'
 import type { Range } from '../../bytes/range.ts'
 import { findEndOfMessages, isOfKafkaPython, QuotedResponses } from '../logs/repeated-messages.ts'
 import { extentOf, sumLengths } from '../model/claims.ts'
-import { DUMP_FORMS } from '../dumps/hex-dump.ts'
 import { readBlocks } from '../dumps/read-blocks.ts'
-import { LINE_FORMS } from './is-stray.ts'
 import { hasNoBytes, isLog, isLongLog, readLongLog } from './long-log.ts'
 import { Clock } from '../packets/packet-times.ts'
 import { headsView, PacketJoiner } from '../packets/strip.ts'
@@ -24,15 +22,13 @@ import { SourceText } from '../model/source-text.ts'
 import { maskStrays, Strays } from './strays.ts'
 import { StraceReader } from '../streams/strace.ts'
 import { RecordContext } from '../tools/record-context.ts'
-import { TOOL_FORMS } from '../printed/shapes.ts'
 import { findOpenRecord } from '../tools/tool-output.ts'
 import { readUnwrapped } from '../unwrap/unwrap.ts'
 import { endOfFrames } from '../proof/whole-frames.ts'
+import { hasTrait, isReadBy } from '../model/input-forms.ts'
 
 type Parsed = ParsedInput | InputProblem
 
-/** Beside entries in these forms, other lines count as bytes only if they look like frames. */
-const ENTRY_FORMS: readonly InputForm[] = ['request-log', 'frame-lines', 'message-log', ...TOOL_FORMS]
 /** How many characters at the end of a section are searched first for a dump. */
 const TAIL_LENGTH = 1 << 14
 /** The rows of a long dump that are left to the next section, which infers the style from them. */
@@ -81,7 +77,7 @@ export class SectionParser {
     if (openRecord !== undefined) return openRecord
     // A sample does not show which messages are open.
     if (isOfKafkaPython(text)) return sectionLength === undefined ? findEndOfMessages(text) : 0
-    if (this.#form && !DUMP_FORMS.includes(this.#form)) return text.length
+    if (this.#form && !isReadBy(this.#form, 'dump')) return text.length
     for (let length = TAIL_LENGTH; ; length *= 8) {
       const from = length < text.length ? text.lastIndexOf('\n', text.length - length) + 1 : 0
       const tail = new SourceText(text.slice(from))
@@ -135,7 +131,7 @@ export class SectionParser {
     const form = this.#form
     const forced = chosen ?? (this.#carried && form)
     const parse = (source: SourceText): Parsed =>
-      form && ENTRY_FORMS.includes(form) && !chosen
+      form && hasTrait(form, 'entries') && !chosen
         ? parseLaterSection(source, { form, isToolOutput: this.#isToolOutput })
         : this.recognise(source, forced)
     if (!this.#strays || forced || hasSpec) return parse(section)
@@ -148,15 +144,15 @@ export class SectionParser {
 
   #join(input: ParsedInput, source: SourceText, isLast: boolean): ParsedInput | undefined {
     const { form, chunks, capture } = input
-    if (TOOL_FORMS.includes(form)) return this.#records.apply(input, source.text)
+    if (isReadBy(form, 'tool')) return this.#records.apply(input, source.text)
     if (capture ?? this.#packets) return this.#endsInDump && !isLast ? undefined : this.#joinPackets(input, isLast)
     // Connections and unnamed sides are numbered within a section.
     const isNumbered = chunks.some(({ connection, direction }) => connection ?? typeof direction === 'number')
-    if (DUMP_FORMS.includes(form) && !isNumbered) return this.#joinDump(input, isLast)
-    if (isLast || ENTRY_FORMS.includes(form) || (this.#form && chunks.length === 0)) return input
+    if (isReadBy(form, 'dump') && !isNumbered) return this.#joinDump(input, isLast)
+    if (isLast || hasTrait(form, 'entries') || (this.#form && chunks.length === 0)) return input
     const { bytes, printed, frame } = chunks.at(-1) ?? {}
     if (printed ?? frame) return input
-    if (!bytes || !LINE_FORMS.test(form) || isNumbered) return undefined
+    if (!bytes || !hasTrait(form, 'line') || isNumbered) return undefined
     let at = 0
     while (at + 4 <= bytes.length && int32At(bytes, at) >= 0) at += 4 + int32At(bytes, at)
     return at === bytes.length || (this.#strays && hasEndedInLog(source, chunks.at(-1)!)) ? input : undefined

@@ -8,7 +8,7 @@ import type { Understood } from './understood.ts'
 import type { ConnectionClose } from '../../net/byte-stream.ts'
 import type { PrintedPart } from './printed-record.ts'
 
-/** The forms of text; `forms.ts` has their labels and readers. */
+/** The forms of text; each has a row in `input-forms.ts`. */
 export type InputForm =
   | 'binary'
   | 'hex'

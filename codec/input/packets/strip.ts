@@ -4,13 +4,13 @@ import { LINK, PacketParser } from '../../net/packet.ts'
 import { PreludeStage } from '../../net/prelude.ts'
 import { payloadLength, TcpReassembler } from '../../net/tcp.ts'
 import { extentOf, inTextOrder } from '../model/claims.ts'
-import { DUMP_FORMS } from '../dumps/hex-dump.ts'
 import { type Reading, Skips } from '../model/form-reader.ts'
 import type { InputChunk, InputPacket } from '../model/parsed-input.ts'
 import type { SourceText } from '../model/source-text.ts'
 import { ChunkStream, inOrder, type PacketText } from './chunk-stream.ts'
 import { findPacketEnds, guessLink } from '../proof/dumped-packet.ts'
 import { Clock, parseTime } from './packet-times.ts'
+import { isReadBy } from '../model/input-forms.ts'
 
 /** Wireshark's views of a packet that show the application's bytes better than the packet itself, and all other views. */
 const SECTION = /^(.{1,60}?)\s\(\d+\sbytes?\):?$/
@@ -82,7 +82,7 @@ function slice(chunk: InputChunk, start: number, end: number): InputChunk {
 /** Packets lose their headers and are joined by connection. Other chunks stay as they are. */
 export function withPayloads(source: SourceText, reading: Reading): Reading {
   const hasPacket = reading.chunks.some(({ bytes }) => guessLink(bytes) !== undefined)
-  const isDump = DUMP_FORMS.includes(reading.form)
+  const isDump = isReadBy(reading.form, 'dump')
   if (!reading.chunks.every(mayBePacket) || !(hasPacket || (isDump && NOT_IP.test(source.text)))) return reading
   const { packets, views, derived, plain } = sortChunks(source, reading.chunks)
   if (packets.length === 0) return reading

@@ -98,8 +98,6 @@ export const SHAPES: readonly RecordShape[] = [
   { ...JSON_TEXT, needs: ['value'], only: /^(?:(?:key|value|partition),?)+$/, parent: 'records', omitsNull: true },
 ]
 
-export const TOOL_FORMS: readonly InputForm[] = [...new Set(SHAPES.map(({ form }) => form))]
-
 /** Each record that is an object has one of these. */
 export const MAY_HAVE_OBJECTS =
   /\b(?:value|payload|timestampType|data|[Oo]ffset)["']?\s?[:=]|erRecord\(|deserialize data/

@@ -7,16 +7,14 @@ import type { InputChunk, InputForm } from '../model/parsed-input.ts'
 import { resemblesFrame } from './proof.ts'
 import { isLabelledAsBytes, isLabelledAsData, isLabelledAsValue } from './not-bytes.ts'
 import type { SourceText } from '../model/source-text.ts'
-
-/** Forms that only bytes have, whereas hex, base64 and lists also hold ids and counts. */
-export const LITERAL_FORMS = /^(?:escapes|node-buffer.*|.*-(?:literal|string))$/
+import { hasTrait } from '../model/input-forms.ts'
 
 /** Where such a value may begin: at a literal, or at its label. */
 export const LIKE_VALUE =
   /\bb["']|<Buffer |"Buffer"|\[\]byte\{|(?:[pP]ayload|[vV]alue|[bB]ody)["']?(?: ?[:=] ?| )["']?(?:\w*[[(]|[\w+/]{12})/
 
 export function isPlainlyValue({ text }: SourceText, chunk: InputChunk, form: InputForm): boolean {
-  return isLabelledAsValue(text, extentOf(chunk).start) || (LITERAL_FORMS.test(form) && isText(chunk.bytes))
+  return isLabelledAsValue(text, extentOf(chunk).start) || (hasTrait(form, 'literal') && isText(chunk.bytes))
 }
 
 const isBehindTime = ({ wrapping }: SourceText, chunk: InputChunk): boolean =>
@@ -40,7 +38,7 @@ export function markLoggedData(source: SourceText, reading: Reading): Reading {
   const isData = (chunk: InputChunk): boolean => {
     const { bytes, form = reading.form } = chunk
     // A size or a correlation id begins with a zero byte, unless it is little-endian.
-    if (bytes[0] === 0 || !LITERAL_FORMS.test(form) || !isBehindTime(source, chunk)) return false
+    if (bytes[0] === 0 || !hasTrait(form, 'literal') || !isBehindTime(source, chunk)) return false
     return isText(bytes) || (isLabelledAsData(source.text, extentOf(chunk).start) && !resemblesFrame(bytes))
   }
   if (!source.wrapping) return reading

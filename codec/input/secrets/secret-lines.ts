@@ -3,11 +3,11 @@ import type { Range } from '../../bytes/range.ts'
 import { MASK, mergeSecrets } from '../../layout/secrets.ts'
 import { findTextSecrets } from '../../nested/secrets/text-secrets.ts'
 import { byStart, extentOf, subtract } from '../model/claims.ts'
-import { DUMP_FORMS } from '../dumps/hex-dump.ts'
-import type { InputChunk, InputForm, InputProblem, ParsedInput } from '../model/parsed-input.ts'
+import type { InputChunk, InputProblem, ParsedInput } from '../model/parsed-input.ts'
 import { isLabelledAsBytes } from '../proof/not-bytes.ts'
 import { isProven, PROOF, proofOf } from '../proof/proof.ts'
 import { lastNotAfter, SourceText } from '../model/source-text.ts'
+import { showsTextAs } from '../model/input-forms.ts'
 
 /** From each secret to the end of its line, because a password can have spaces and quotes. In order, and without overlaps. */
 function findSecretLines(source: SourceText, secrets = findTextSecrets(source.text)): Range[] {
@@ -28,10 +28,6 @@ export function findOverlap(ranges: readonly Range[]): (range: Range) => Range |
   }
 }
 
-export const STRING_FORMS: readonly InputForm[] = ['quoted-string', 'json-string', 'escapes', 'bit-string']
-/** Forms that show readable bytes as text. A secret inside them is a part of the frame, which masks it. */
-const LEGIBLE_FORMS: readonly InputForm[] = [...DUMP_FORMS, ...STRING_FORMS]
-
 /** The text with asterisks for its secrets, if a reader has taken one for bytes or for a typing error. Offsets stay the same. */
 export function withoutMisreadSecrets(source: SourceText, found: ParsedInput | InputProblem): SourceText | undefined {
   // Fast path: plain hex has no word such as `password`, so it has no secret.
@@ -40,7 +36,7 @@ export function withoutMisreadSecrets(source: SourceText, found: ParsedInput | I
   const unproven = chunks.filter(({ bytes }) => !isProven(bytes))
   const hasTypo = 'problem' in found && found.problem !== 'no-bytes'
   if (!hasTypo && unproven.length === 0) return undefined
-  const stringAround = findOverlap(found.form && STRING_FORMS.includes(found.form) ? chunks.map(extentOf) : [])
+  const stringAround = findOverlap(showsTextAs(found.form, 'string') ? chunks.map(extentOf) : [])
   // Such a secret ends with its literal, and is masked in the value (`secret-values.ts`).
   const isInLiteral = (secret: Range): boolean => {
     const { start } = stringAround(startOf(secret)) ?? { start: Infinity }
@@ -50,7 +46,8 @@ export function withoutMisreadSecrets(source: SourceText, found: ParsedInput | I
   const secrets = findSecretLines(source, values)
   if (secrets.length === 0) return undefined
   const secretIn = findOverlap(secrets)
-  const isLegible = found.form !== undefined && LEGIBLE_FORMS.includes(found.form)
+  // A secret that such a form shows is a part of the frame, which masks it.
+  const isLegible = showsTextAs(found.form, 'column', 'string')
   const valueIn = findOverlap(mergeSecrets(values))
   // The rest of a secret's line can be more of it, but not with the header or the label of a broken frame.
   const isFrame = (chunk: InputChunk): boolean =>

@@ -13,14 +13,15 @@ import {
 } from '../../nested/secrets/value-secrets.ts'
 import { byStart, extentOf } from '../model/claims.ts'
 import type { InputChunk, ParsedInput } from '../model/parsed-input.ts'
-import { findOverlap, STRING_FORMS } from './secret-lines.ts'
+import { findOverlap } from './secret-lines.ts'
 import type { SourceText } from '../model/source-text.ts'
 import type { PrintedPart, PrintedRecord } from '../model/printed-record.ts'
+import { showsTextAs } from '../model/input-forms.ts'
 
 /** Notes the strings and the printed records that have a secret. */
 export function withSecretValues({ text }: SourceText, input: ParsedInput): ParsedInput {
   const isLegible = ({ printed, form = input.form }: InputChunk): boolean =>
-    printed !== undefined || STRING_FORMS.includes(form)
+    printed !== undefined || showsTextAs(form, 'string')
   const secrets = input.chunks.some(isLegible) ? findTextSecrets(text).sort(byStart) : []
   if (secrets.length === 0 && !input.chunks.some(({ printed }) => printed && isSecretRecord(printed.record)))
     return input

@@ -4,6 +4,7 @@ import {
   formatCount,
   formatNumber,
   type FrameSpec,
+  hasTrait,
   type InputForm,
   isFramed,
   isInputProblem,
@@ -33,7 +34,7 @@ export function formOf({ parsed }: InputResult, { chunk }: FoundFrame): InputFor
   return isLogEntry ? 'request-log' : (parsed.chunks[chunk]?.form ?? parsed.form)
 }
 
-export const isLog = ({ parsed: { form } }: InputResult): boolean => form === 'message-log' || form === 'request-log'
+export const isLog = ({ parsed: { form } }: InputResult): boolean => hasTrait(form, 'log')
 
 const joinWithAnd = (parts: readonly string[]): string =>
   [parts.slice(0, -1).join(', '), parts.at(-1)].filter(Boolean).join(' and ')
@@ -169,7 +170,7 @@ function nameForms(found: InputResult): string {
 
 /** The label of a form, as part of a sentence. The names of tools and languages keep their case. */
 export function nameForm(form: InputForm): string {
-  if (form === 'hex' || form === 'hex-in-text' || form === 'hex-list') return 'hex'
+  if (hasTrait(form, 'hex')) return 'hex'
   const label =
     listInputForms()
       .find((one) => one.form === form)
