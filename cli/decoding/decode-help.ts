@@ -19,7 +19,7 @@ export const READ_HELP: readonly (readonly [option: string, meaning: string])[] 
   ['--side SIDE', 'request or response'],
   [
     '--layout LAYOUT',
-    'what the bytes are: size+header+body, header+body, body, recordset,\nmetadata-record-value, value:SCHEMA (a structure after its int16 version,\nsuch as value:OffsetCommitValue), reading:NAME (record, record-value, text, json,\njson-members, protobuf, schema-registry, schema-registry-protobuf, sasl-plain ...)',
+    'what the bytes are: size+header+body, header+body, body, recordset,\npart:PATH (elements of an array of --api, such as part:Topics.Partitions),\nmetadata-record-value, value:SCHEMA (a structure after its int16 version,\nsuch as value:OffsetCommitValue), reading:NAME (record, record-value, text, json,\njson-members, protobuf, schema-registry, schema-registry-protobuf, sasl-plain ...)',
   ],
   ['--topic NAME', `the topic of the records, for its schemas or as one of Kafka's own:\n${wrapped(KNOWN_TOPICS)}`],
   ...SCHEMA_HELP,

@@ -14,6 +14,8 @@ import {
   getApi,
   hexEncode,
   isGuessedRecord,
+  isPart,
+  labelOfFormat,
   maskBytes,
   maskHex,
   nodeValue,
@@ -77,9 +79,10 @@ function describeFrame(
   return {
     side: side ?? null,
     apiKey: apiKey ?? null,
-    apiName: (isFrame && apiKey !== undefined ? getApi(apiKey)?.name : schema?.name) ?? null,
+    apiName: (apiKey !== undefined ? getApi(apiKey)?.name : schema?.name) ?? null,
     version: version ?? null,
     headerVersion: hasHeader ? (headerVersion ?? null) : null,
+    ...(isPart(diagnosis.spec) && { part: labelOfFormat(diagnosis.spec.format) }),
     confidence: found.sure && !found.isTextGuessed && !isGuessedPart ? 'certain' : 'could be',
     ...(found.line !== undefined && { line: found.line }),
     ...(found.printed && { record: printedToJson(found.printed, showSecrets) }),
@@ -164,7 +167,7 @@ function parts(layout: Layout, secrets: readonly Range[]): { header: Json; body:
 }
 
 function valueIfSound(layout: Layout): Value | undefined {
-  if (layout.subject.kind === 'records') return undefined
+  if (layout.subject.kind === 'records' || layout.subject.kind === 'part') return undefined
   try {
     return valueOf(layout)
   } catch (error) {

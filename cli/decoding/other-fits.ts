@@ -1,6 +1,14 @@
 /** Lists the other ways to decode ambiguous bytes, with the options that select each. */
-import type { FrameSpec } from '../../codec/index.ts'
-import { getApi, groupCandidates, listFormats } from '../../codec/index.ts'
+import type { Candidate, FrameSpec } from '../../codec/index.ts'
+import {
+  getApi,
+  groupCandidates,
+  isOfMessage,
+  isPart,
+  labelOfFormat,
+  listAlikeVersions,
+  listFormats,
+} from '../../codec/index.ts'
 import type { DiagnosedFrame } from './decode-frames.ts'
 
 export interface OtherFit {
@@ -30,12 +38,19 @@ export function otherFits(frame: Pick<DiagnosedFrame, 'found' | 'diagnosis' | 's
   return [...topicFits(frame), ...otherReadings(frame)]
 }
 
+/** A few elements fit many versions alike, so the heading of a part names them all. */
+export const listOwnVersions = ({ bytes, spec, candidates }: DiagnosedFrame['found']): Candidate[] =>
+  isPart(spec) ? listAlikeVersions(bytes, spec, candidates) : []
+
 const FITS_WITH_SIZE = 'The first 4 bytes can also be a wrong size, or the size of a truncated frame.'
 
 function otherReadings({ found, diagnosis }: Pick<DiagnosedFrame, 'found' | 'diagnosis'>): OtherFit[] {
   if (found.sure) return []
   const offered = [found.spec, diagnosis.spec, ...diagnosis.explanations.filter(({ asIs }) => asIs)]
-  const likely = found.candidates.filter((one) => (one.clean || one.isRival) && !one.isAbsurd)
+  const inHeading = listOwnVersions(found)
+  const likely = found.candidates.filter(
+    (one) => (one.clean || one.isRival) && !one.isAbsurd && !inHeading.includes(one),
+  )
   return groupCandidates(likely)
     .sort((a, b) => Number(b.best.isRival === true) - Number(a.best.isRival === true))
     .filter(({ all }) => all.some(({ spec }) => !offered.some((one) => isSame(spec, one))))
@@ -57,12 +72,13 @@ export function nameOf(
   const api = apiKey === undefined ? undefined : getApi(apiKey)
   if (format.startsWith('reading:'))
     return listFormats().find(({ name }) => format === `reading:${name}`)?.label ?? format
-  if (!format.endsWith('body')) return format
+  if (!isOfMessage({ format })) return format
   if (!api)
     return apiKey === undefined
       ? `${side ?? 'frame'} of an unknown API`
       : `${side ?? 'frame'} with the unknown API key ${apiKey}`
   const named = `${api.name} ${side ?? 'frame'} ${versions}`.trimEnd()
+  if (isPart({ format })) return `${labelOfFormat(format)} of ${named}`
   return format === 'body' ? `body of ${named}` : named
 }
 

@@ -15,6 +15,7 @@ import {
   DEPENDS_ON_READING,
   formatRewrite,
   getApi,
+  groupCandidates,
   hexDigits,
   hexPairs,
   isBroken,
@@ -28,7 +29,7 @@ import type { Ink, Paint } from '../process/colours.ts'
 import { correctedLines } from './corrected-request.ts'
 import type { DiagnosedFrame } from './decode-frames.ts'
 import { rewriteHex } from './fix-hex.ts'
-import { nameOf, otherFits, type OtherFit } from './other-fits.ts'
+import { listOwnVersions, nameOf, otherFits, type OtherFit } from './other-fits.ts'
 
 const INKS: Readonly<Record<Severity, Ink>> = { error: 'error', incomplete: 'error', warning: 'warning', info: 'dim' }
 
@@ -45,8 +46,7 @@ export function formatHeading(frame: DiagnosedFrame, paint: Paint, showSecrets =
   const size = formatQuantity(bytes.length, 'byte')
   if (found.printed) return paint('bold', describePrinted(found.printed, showSecrets))
   if (diagnosis.foreign) return paint('bold', `${number}not Kafka, ${size}`)
-  const { side, apiKey, version } = diagnosis.spec
-  const name = nameOf({ ...diagnosis.spec, side, apiKey, version })
+  const name = nameOf(diagnosis.spec, groupCandidates(listOwnVersions(found))[0]?.versions)
   const id = found.correlationId === undefined ? '' : `, correlation id ${found.correlationId}`
   if (!isRecognised(frame)) return paint('bold', `${number}not recognised, ${size}`)
   const guess = found.sure ? '' : number === '' ? 'Could be ' : 'could be '

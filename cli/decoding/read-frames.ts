@@ -17,7 +17,9 @@ import {
   type InputForm,
   isInputProblem,
   KNOWN_TOPICS,
+  isPart,
   listFormats,
+  listPartSpecs,
   type ParsedInput,
   ranksBelowErrors,
   type Side,
@@ -211,7 +213,13 @@ function chosenSpec(args: Arguments, usualSide: Side | undefined): Partial<Frame
   const format = textOption(args, 'layout') as Format | undefined
   // A request says its version itself, and that can be newer than the catalog.
   if (named && version !== undefined && side !== 'request') checkVersion(named.api, version)
-  if (format !== undefined && !isFormat(format)) {
+  const message = {
+    ...(side !== undefined && { side }),
+    ...(named && { apiKey: named.api.apiKey }),
+    ...(version !== undefined && { version }),
+  }
+  if (isPart({ format })) checkPart(format!, message)
+  else if (format !== undefined && !isFormat(format)) {
     const remedy = format.startsWith('reading:')
       ? `the names after "reading:" are ${listFormats()
           .map((nested) => nested.name)
@@ -219,12 +227,14 @@ function chosenSpec(args: Arguments, usualSide: Side | undefined): Partial<Frame
       : '"wirescope decode --help" lists them'
     throw new UsageError(`there is no layout "${format}"; ${remedy}`)
   }
-  return {
-    ...(format !== undefined && { format }),
-    ...(side !== undefined && { side }),
-    ...(named && { apiKey: named.api.apiKey }),
-    ...(version !== undefined && { version }),
-  }
+  return { ...(format !== undefined && { format }), ...message }
+}
+
+function checkPart(format: Format, message: Partial<FrameSpec>): void {
+  if (message.apiKey === undefined) throw new UsageError(`--layout ${format} needs --api`)
+  const formats = [...new Set(listPartSpecs(message).map((spec) => spec.format))]
+  const remedy = formats.length > 0 ? `its parts are ${formats.join(', ')}` : 'it has no array of structs'
+  if (!formats.includes(format)) throw new UsageError(`this message has no layout "${format}"; ${remedy}`)
 }
 
 function isFormat(format: Format): boolean {

@@ -52,6 +52,7 @@ import {
   hasHeader,
   hasSize,
   isFrame,
+  isPart,
   sameSpec,
   UNRECOGNISED_FORMAT,
   usualHeaderVersion,
@@ -118,7 +119,7 @@ export function diagnose(
   const first = meter.count(isDecoded ? known.layout : decodePlain(bytes, found.spec))
   const { spec, layout: plain } = skipOddSize(found.spec, first, meter)
   const probe = new Probe(bytes, spec, plain, meter)
-  const hasNoFrame = foreign !== undefined || spec.format === UNRECOGNISED_FORMAT
+  const hasNoFrame = foreign !== undefined || spec.format === UNRECOGNISED_FORMAT || isPart(spec)
   const lacksSize = lacksSizeBy(spec, chosen)
   const others = candidates.filter((one) => !sameSpec(one.spec, found.spec))
   const request = isRequestOf(requestLayout, plain) ? requestLayout : undefined

@@ -203,11 +203,13 @@ const HAS_PREFIX = /^(?:record-value|schema-registry)/
 /** Offsets of the first timestamp in a batch and in a message of magic 1. */
 const TIMESTAMP_OFFSETS: Readonly<Record<number, number>> = { 1: 18, 2: 27 }
 
+/** Whether the bytes begin with an offset below 2^44. */
+const hasPlausibleOffset = (bytes: Uint8Array): boolean => int32At(bytes, 0) >>> 12 === 0
+
 /** Whether the bytes begin like a batch or message, as far as they go. Its checksum cannot be verified if it is truncated. */
 export function startsPartialBatch(bytes: Uint8Array): boolean {
   const at = TIMESTAMP_OFFSETS[bytes[MAGIC_OFFSET] ?? 0]
-  // A plausible base offset is below 2^44.
-  if (at === undefined || int32At(bytes, 0) >>> 12 !== 0) return false
+  if (at === undefined || !hasPlausibleOffset(bytes)) return false
   const length = int32At(bytes, 8)
   if (length <= bytes.length - LOG_OVERHEAD || length > MAX_FRAME_BYTES) return false
   if (bytes.length >= at + 8 && isRecentTime(int64At(bytes, at))) return true
@@ -221,8 +223,10 @@ function startsRecords(bytes: Uint8Array): boolean {
   const length = int32At(bytes, 8)
   // The shortest entry, a message of magic 0 without key and value, has 14 bytes.
   if (length < 14 || length > Math.max(bytes.length, 2 ** 20)) return false
-  // Two numbers and a short name, as many responses begin, look like an offset and a length.
-  return length <= bytes.length || !isClientId(bytes, 10, length >> 16)
+  if (length <= bytes.length) return true
+  // No checksum confirms a truncated entry. Two numbers and a short name, as many responses begin, look like its start.
+  const isShiftedNumber = length % 65_536 === 0
+  return hasPlausibleOffset(bytes) && !isShiftedNumber && !isClientId(bytes, 10, length >> 16)
 }
 
 /** An unsigned varint, which should be 1, then the key of a record type and a version. */

@@ -2,6 +2,7 @@
 import { plainBytes } from '../bytes/plain-bytes.ts'
 import { quotedText } from '../bytes/visible-text.ts'
 import { decodePlainFrame, type FrameContext } from './decode-frame.ts'
+import { decodePart } from './decode-part.ts'
 import { Layout } from '../layout/layout.ts'
 import type { NodeShape, Region } from '../layout/shape.ts'
 import { ROWS_AT_ONCE, Tape } from '../layout/tape.ts'
@@ -12,7 +13,7 @@ import { recordsReader } from './records-reader.ts'
 import { decodeNested } from '../nested/decode-nested.ts'
 import { METADATA_RECORD } from '../nested/catalog-formats.ts'
 import { decodeRecordSet } from '../records/record-set.ts'
-import { type FrameSpec, hasHeader, hasSize } from './frame-spec.ts'
+import { type FrameSpec, hasHeader, hasSize, isPart } from './frame-spec.ts'
 import { formatNamed, opened } from './nested-formats.ts'
 
 /**
@@ -92,6 +93,7 @@ export function decodePlain(bytes: Uint8Array, spec: FrameSpec): Layout {
     case 'metadata-record-value':
       return decodeNested(bytes, METADATA_RECORD)
     default: {
+      if (isPart(spec)) return decodePart(bytes, spec)
       const name = /^(?:value|reading):(.+)$/.exec(format)?.[1]
       const nested = name === undefined ? undefined : formatNamed(name)
       if (!nested) throw new RangeError(`There is no format ${quotedText(format)}`)

@@ -5,7 +5,7 @@ import type { Side } from './header.ts'
 
 /**
  * How bytes are read. `value:<schema>` is a structure after its int16 version, as in `__consumer_offsets`;
- * `reading:<name>` is one of listFormats.
+ * `reading:<name>` is one of listFormats; `part:Topics.Partitions` is whole elements of that array of the message.
  */
 export type Format =
   | 'size+header+body'
@@ -15,6 +15,7 @@ export type Format =
   | 'metadata-record-value'
   | `value:${string}`
   | `reading:${string}`
+  | `part:${string}`
 
 /** How to read bytes. Records and values need only `format`. */
 export interface FrameSpec {
@@ -61,6 +62,10 @@ export function bareSpec({ format, side, apiKey, version, headerVersion, sizeWid
 
 /** Whether the format has parts of a frame. */
 export const isFrame = ({ format }: FrameSpec): boolean => format.endsWith('body')
+/** Whether the bytes are elements of one array of a message. */
+export const isPart = ({ format }: Partial<FrameSpec>): boolean => format?.startsWith('part:') === true
+/** Whether the format needs a side, an API and a version. */
+export const isOfMessage = (spec: FrameSpec): boolean => isFrame(spec) || isPart(spec)
 export const hasSize = ({ format }: FrameSpec): boolean => format === 'size+header+body'
 export const hasHeader = ({ format }: FrameSpec): boolean => format.endsWith('header+body')
 

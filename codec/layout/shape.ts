@@ -127,6 +127,11 @@ export interface NodeShape {
   readonly field?: ResolvedField
   /** The struct whose fields are the row's children. */
   readonly struct?: ResolvedStruct
+  /**
+   * For the root of a part: the fields from its message down to its array, which is the last.
+   * @internal
+   */
+  readonly within?: readonly ResolvedField[]
   /** The nested format that the rows below this row show: `ConsumerProtocolSubscription v3`. */
   readonly carries?: string
   /**

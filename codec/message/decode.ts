@@ -48,15 +48,17 @@ export class Decoder extends Cursor {
   }
 
   /**
-   * Adds the fields of a message below the open row. False if a read failed; `pos` is then the offset of the failure.
+   * Adds the fields of a message below the open row, or only one `element` of an array in it. False if a read failed;
+   * `pos` is then the offset of the failure.
    */
-  message(plan: MessagePlan): boolean {
+  message(plan: MessagePlan, element?: FieldPlan): boolean {
     this.table = plan.table
     this.base = this.tape.use(plan.table)
     const from = this.tape.length
     const depth = this.tape.depth
     try {
-      this.#struct(plan.root)
+      if (element) this.#field(element)
+      else this.#struct(plan.root)
       return true
     } catch (error) {
       if (error !== STOP) throw error

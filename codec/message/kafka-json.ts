@@ -35,8 +35,10 @@ export function toKafkaJson(schema: MessageSchema, version: number, value: Value
  * The same for one row of a layout and all below it: a frame gives its body. Undefined for rows that are not part of a
  * message, such as records.
  */
-export function rowToKafkaJson({ tape }: Layout, row: number): unknown {
-  const { role, field, struct } = tape.shape(row)
+export function rowToKafkaJson(layout: Layout, row: number): unknown {
+  const { tape } = layout
+  const { role, field, struct, within } = tape.shape(row)
+  if (within) return layout.children(row).map((element) => rowToKafkaJson(layout, element))
   if (struct && (role === 'group' || role === 'root')) return writeStruct(struct, structValue(tape, row), '')
   if (!field || (role !== 'field' && role !== 'element')) return undefined
   const type = role === 'element' && field.type.kind === 'array' ? field.type.element : field.type

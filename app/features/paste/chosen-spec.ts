@@ -4,11 +4,14 @@
  */
 import {
   bareSpec,
+  type Format,
   type FrameSpec,
   hasHeader,
   headerStart,
   isBroken,
-  isFramed,
+  isOfMessage,
+  isPart,
+  listPartSpecs,
   sameSpec,
   UNRECOGNISED_FORMAT,
 } from '../../../codec/index.ts'
@@ -75,11 +78,23 @@ export const isGuessed = (spec: ChosenSpec, found: Pick<FoundReading, 'spec' | '
 function listKnown({ spec, isStated, partner, direction }: FoundReading, chosen: SpecChoices): SpecChoices {
   const { side, apiKey, version } = spec
   const agrees = (key: ChoiceKey): boolean => (chosen[key] ?? spec[key]) === spec[key]
-  if (isStated) return isFramed(spec) && agrees('apiKey') ? spec : {}
+  if (isStated) return isOfMessage(spec) && agrees('apiKey') ? spec : {}
   if (!agrees('side')) return {}
   if (side === 'response' && partner !== undefined) return agrees('apiKey') ? { side, apiKey, version } : { side }
   return direction === 'client' || direction === 'server' ? { side } : {}
 }
+
+const listFixed = (found: FoundReading, chosen: SpecChoices): SpecChoices =>
+  withoutUndefined({ ...listKnown(found, chosen), ...chosen })
+
+/** The arrays that can be chosen together with these choices. */
+export const listPartFormats = (found: FoundReading, chosen: SpecChoices): Format[] => [
+  ...new Set(listPartSpecs({ ...listFixed(found, chosen), format: undefined }).map(({ format }) => format)),
+]
+
+/** Drops a chosen array that the message lacks. */
+export const withinMessage = (found: FoundReading, chosen: SpecChoices): SpecChoices =>
+  isPart(chosen) && !listPartFormats(found, chosen).includes(chosen.format!) ? { ...chosen, format: undefined } : chosen
 
 /** An API that the text names decides only among clean readings. */
 async function search(
@@ -99,9 +114,9 @@ async function search(
 
 /** The spec of the bytes that fits the choices best; UNRECOGNISED_FORMAT if none does. */
 export async function inferSpec(bytes: Uint8Array, chosen: SpecChoices, found: FoundReading): Promise<ChosenSpec> {
-  const fixed = withoutUndefined({ ...listKnown(found, chosen), ...chosen })
+  const fixed = withoutUndefined(withinMessage(found, listFixed(found, chosen)))
   const { spec: best, sure } = await search(bytes, fixed, found)
-  if (!isFramed(best)) return { format: best.format, chosen, isGuess: !sure }
+  if (!isOfMessage(best)) return { format: best.format, chosen, isGuess: !sure }
   const spec = bareSpec({ ...best, headerVersion: undefined, ...fixed })
   const needsSize = spec.side === 'request' || found.partner !== undefined
   const lacksSize = spec.format === 'header+body' && chosen.format === undefined && needsSize
@@ -124,7 +139,7 @@ export async function chooseSpec(document: ByteDocument, choices: SpecChoices, f
   const before = document.source()
   latest.set(document, chosen)
   const isAsFound = Object.keys(chosen).length === 0 && before.bytes === found.bytes
-  const isValue = format !== undefined && !isFramed({ format })
+  const isValue = format !== undefined && !isOfMessage({ format })
   const spec: ChosenSpec = isAsFound
     ? found.spec
     : isValue

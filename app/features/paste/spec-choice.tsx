@@ -5,7 +5,8 @@ import {
   getApi,
   getMessage,
   headerVersionOf,
-  isFramed,
+  isOfMessage,
+  isPart,
   listApis,
   listFormats,
   type Format,
@@ -26,7 +27,9 @@ import {
   isGuessed,
   isInHeader,
   listChoices,
+  listPartFormats,
   type SpecChoices,
+  withinMessage,
 } from './chosen-spec.ts'
 
 const PARTS: readonly Format[] = [
@@ -58,7 +61,7 @@ export function useChoices(document: ByteDocument, found: FoundReading) {
   const choose = (change: SpecChoices): void => {
     // What a link or a fix says of one API means nothing for another.
     const replacesWholeSpec = change.apiKey !== undefined && !('version' in change) && !pending && !spec.chosen
-    const next = withinApi({ ...(!replacesWholeSpec && chosen), ...change })
+    const next = withinMessage(found, withinApi({ ...(!replacesWholeSpec && chosen), ...change }))
     setPending(next)
     void chooseSpec(document, next, found)
       .catch((error: unknown) => warn(`The bytes could not be decoded this way: ${String(error)}`))
@@ -102,7 +105,7 @@ export function SpecChoice({
   const version = toNumber(shown('version'))
   const isUnrecognised = spec.format === UNRECOGNISED_FORMAT
   const isGuess = isGuessed(spec, found)
-  const mayBeMessage = isFramed({ format }) || isUnrecognised || isGuess
+  const mayBeMessage = isOfMessage({ format }) || isUnrecognised || isGuess
   const originOf = (key: ChoiceKey): string => {
     if (found.isStated) return ''
     if (chosen[key] !== undefined) return 'chosen'
@@ -114,6 +117,9 @@ export function SpecChoice({
     const isProven = key !== 'version' && spec === found.spec && found.openVersions !== undefined
     return isGuess && !isProven ? 'a guess' : 'detected'
   }
+  // An array is one of this API, so it fixes the API too.
+  const chooseFormat = (next: Format | undefined): void =>
+    choose({ ...(isPart({ format: next }) && { apiKey: api?.apiKey, version: chosen.version }), format: next })
   const emptyOption = (key: ChoiceKey): ReactNode =>
     chosen[key] === undefined ? (
       spec[key] === undefined && <option value="">unknown</option>
@@ -126,10 +132,10 @@ export function SpecChoice({
         label="Decode as"
         origin={originOf('format')}
         value={format}
-        onChoose={(value) => choose({ format: (value || undefined) as Format | undefined })}
+        onChoose={(value) => chooseFormat((value || undefined) as Format | undefined)}
       >
         {emptyOption('format')}
-        <FormatOptions format={format} />
+        <FormatOptions format={format} arrays={listPartFormats(found, { ...chosen, apiKey: api?.apiKey })} />
       </Choice>
       {mayBeMessage && (
         <>
@@ -190,7 +196,7 @@ export function SpecChoice({
 const VersionOptions = ({ versions }: { readonly versions: VersionRange }) =>
   versionsOf(versions).map((one) => <option key={one} value={one}>{`v${one}`}</option>)
 
-function FormatOptions({ format }: { readonly format: Format }) {
+function FormatOptions({ format, arrays }: { readonly format: Format; readonly arrays: readonly Format[] }) {
   return (
     <>
       {format === UNRECOGNISED_FORMAT && <option value={format}>{labelOfFormat(format)}</option>}
@@ -199,6 +205,15 @@ function FormatOptions({ format }: { readonly format: Format }) {
           {labelOfFormat(part)}
         </option>
       ))}
+      {arrays.length > 0 && (
+        <optgroup label="Elements of an array">
+          {arrays.map((array) => (
+            <option key={array} value={array} translate="no">
+              {labelOfFormat(array)}
+            </option>
+          ))}
+        </optgroup>
+      )}
       {GROUPS.map(([id, title]) => (
         <optgroup key={id} label={title}>
           {listFormats()

@@ -21,6 +21,13 @@ export function nameOpenVersions(
   return all.length === 2 ? versions.replace(/ to |, /, ' or ') : versions
 }
 
+/** The clean candidates that differ from `spec` only in their version, and have the same fields and values. */
+export function listAlikeVersions(bytes: Uint8Array, spec: FrameSpec, candidates: readonly Candidate[]): Candidate[] {
+  const layout = decodePlain(bytes, spec)
+  const isVersion = (one: Candidate): boolean => one.clean && sameSpec({ ...one.spec, version: spec.version }, spec)
+  return candidates.filter((one) => isVersion(one) && haveSameFields(layout, decodePlain(bytes, one.spec)))
+}
+
 /** Over the same bytes, equal rows have equal values. */
 function haveSameFields(a: Layout, b: Layout): boolean {
   if (a.rowCount !== b.rowCount) return false

@@ -22,7 +22,8 @@ import { type OddSize, oddSizeOf, withRightSize } from '../hypotheses/size.ts'
 import type { Meter } from '../meter.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { findRequestHeader, isDoubtfulRequest } from './request-header.ts'
-import { hasSize, isFrame, UNRECOGNISED_FORMAT } from '../../frame/frame-spec.ts'
+import { hasHeader, hasSize, isFrame, isOfMessage, isPart, UNRECOGNISED_FORMAT } from '../../frame/frame-spec.ts'
+import { findFittingParts, readAsChosenPart } from './part-readings.ts'
 import { withRivalSecond } from './size-or-id.ts'
 import { isValueSpec } from './value-reading.ts'
 import {
@@ -64,11 +65,17 @@ export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, conte
   const { framed, isSent = false, seen, value } = context
   const evident = asOtherProtocol(bytes, chosen, value) ?? asStated(bytes, chosen) ?? asFragment(bytes, chosen, value)
   if (evident) return evident
+  const part = isPart(chosen) && readAsChosenPart(bytes, chosen, meter)
+  if (part) return part
   const others = candidatesFor(bytes, framed ? { format: 'size+header+body', ...chosen } : chosen, meter, seen)
   const candidates = value ? withValue(bytes, others, value) : others
   const odd = chosen.apiKey === undefined ? oddSizeOf(bytes) : undefined
   const ranking = { bytes, chosen, value, candidates, odd, isSent }
   const found = behindOddSize(ranking, meter, seen) ?? asBestCandidate(ranking)
+  // An error code of 0 and the length of a message, as many elements begin, look like a right size.
+  const isDoubtfulFrame = !found.sure && !isSent && candidates[0]?.clean !== true && matchSize(bytes) === 'whole'
+  const parts = isDoubtfulFrame ? findFittingParts(bytes, chosen, meter) : []
+  if (parts.length > 0) return { ...found, candidates: [...found.candidates, ...parts] }
   const isWeak = found.spec.format === UNRECOGNISED_FORMAT || (isValueSpec(found.spec) && !found.sure)
   return isWeak ? (behindWrongSize(ranking, meter) ?? found) : found
 }
@@ -267,8 +274,8 @@ const mayBeForeign = ({ format }: Chosen, bytes: Uint8Array): boolean =>
 export function isCompleteSpec(chosen: Chosen): chosen is FrameSpec {
   const { format, side, apiKey, version } = chosen
   if (format === undefined) return false
-  if (!isFrame({ format })) return true
-  const isInHeader = side === 'request' && format !== 'body'
+  if (!isOfMessage({ format })) return true
+  const isInHeader = side === 'request' && hasHeader({ format })
   return side !== undefined && (isInHeader || (apiKey !== undefined && version !== undefined))
 }
 

@@ -75,7 +75,11 @@ export function exampleElement(layout: Layout, parent: number, field: ResolvedFi
   const top = lineage.findLastIndex((at) => messageOfShape(layout.shape(at)) !== undefined)
   const message = top < 0 ? undefined : messageOfShape(layout.shape(lineage[top]!))
   const around = lineage.slice(top + 1).map((at) => layout.shape(at))
-  const fields = [...around.flatMap((shape) => (shape.role === 'field' && shape.field ? [shape.field] : [])), field]
+  const fields = [
+    ...((message && layout.shape(lineage[top]!).within) ?? []),
+    ...around.flatMap((shape) => (shape.role === 'field' && shape.field ? [shape.field] : [])),
+    field,
+  ]
   const path = fields.map(({ name, type }) => (type.kind === 'array' ? `${name}[0]` : name)).join('.')
   let value = message && sampleValue(message.schema, message.version, 'example', `body.${path}`)
   for (const { key, type } of fields) {

@@ -18,5 +18,6 @@ export function fieldPathOf(layout: Layout, row: number): FieldPath | undefined 
     .slice(from + 1)
     .filter((at) => layout.shape(at).role === 'field')
     .map((at) => layout.shape(at).field?.name ?? layout.shape(at).name)
-  return { message: message.schema.name, names }
+  const outer = layout.shape(line[from]!).within?.map(({ name }) => name) ?? []
+  return { message: message.schema.name, names: [...outer, ...names] }
 }

@@ -1,7 +1,7 @@
 /** Names a frame by its spec: `Metadata v12 response`, `Record set`. */
 import { getApi } from '../../catalog/apis.ts'
 import { listFormats } from '../../frame/choose-format.ts'
-import type { Format, FrameSpec } from '../../frame/frame-spec.ts'
+import { type Format, type FrameSpec, isOfMessage, isPart } from '../../frame/frame-spec.ts'
 
 const LAYOUTS: Partial<Record<Format, string>> = {
   'size+header+body': 'Frame',
@@ -20,17 +20,18 @@ export function labelOfFormat(format: Format): string {
   const known = LAYOUTS[format]
   if (known !== undefined) return known
   const name = format.slice(format.indexOf(':') + 1)
-  return listFormats().find((one) => one.name === name)?.label ?? name
+  return isPart({ format }) ? name : (listFormats().find((one) => one.name === name)?.label ?? name)
 }
 
 /** `Metadata v12`, or what else it is. `versions`: the text for several of them. */
 export function specTitle(spec: FrameSpec, versions?: string): string {
-  if (!isFramed(spec)) return labelOfFormat(spec.format)
+  if (!isOfMessage(spec)) return labelOfFormat(spec.format)
   const { apiKey, version } = spec
   const name = apiKey === undefined ? 'Unknown API' : (getApi(apiKey)?.name ?? `API ${String(apiKey)}`)
-  return version === undefined ? name : `${name} ${versions ?? `v${String(version)}`}`
+  const title = version === undefined ? name : `${name} ${versions ?? `v${String(version)}`}`
+  return isPart(spec) ? `${labelOfFormat(spec.format)} of ${title}` : title
 }
 
 /** `Metadata v12 response`, `Metadata v0 to v3 response`. */
 export const specLabel = (spec: FrameSpec, versions?: string): string =>
-  isFramed(spec) ? `${specTitle(spec, versions)} ${spec.side ?? 'frame'}` : specTitle(spec)
+  isOfMessage(spec) ? `${specTitle(spec, versions)} ${spec.side ?? 'frame'}` : specTitle(spec)

@@ -157,7 +157,7 @@ export function checkResponse(
 ): ResponseMismatch[] {
   const { side, apiKey, version } = response.subject
   const fitsRequest = !request || (request.subject.side === 'request' && request.subject.apiKey === apiKey)
-  if (side !== 'response' || !fitsRequest || apiKey === undefined) return []
+  if (side !== 'response' || response.subject.kind === 'part' || !fitsRequest || apiKey === undefined) return []
   const found: ResponseMismatch[] = []
   const counts = { harmless: 0, others: 0 }
   const add = (kind: Kind, { field, asked, label, code, ...texts }: Breach): void => {

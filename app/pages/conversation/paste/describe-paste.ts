@@ -7,6 +7,8 @@ import {
   hasTrait,
   type InputForm,
   isFramed,
+  isOfMessage,
+  isPart,
   isInputProblem,
   type KafkaClient,
   listInputForms,
@@ -92,13 +94,13 @@ function nameFrame(selected: FoundFrame, document: ByteDocument): string {
   if (isAsFound && selected.openVersions && chosen?.version === undefined)
     return `${nameSpec({ ...spec, version: undefined })} ${selected.openVersions}`
   const hasName = bytes.length > 0 && (spec.apiKey !== undefined || !isFramed(spec))
-  const isGuess =
-    hasName && (chosen ? isGuessed(spec, selected) && chosen.apiKey === undefined : isAsFound && !selected.sure)
+  const isNamed = (isPart(spec) ? chosen?.format : chosen?.apiKey) !== undefined
+  const isGuess = hasName && (chosen ? isGuessed(spec, selected) && !isNamed : isAsFound && !selected.sure)
   return isGuess ? `Probably ${asPartOfSentence(nameSpec(spec))}` : nameSpec(spec)
 }
 
 export function nameSpec(spec: FrameSpec): string {
-  if (!isFramed(spec)) return specTitle(spec)
+  if (!isOfMessage(spec)) return specTitle(spec)
   const version = spec.version === undefined ? '' : ` v${spec.version}`
   return `${specTitle({ ...spec, version: undefined })} ${spec.side ?? 'frame'}${version}`
 }

@@ -6,6 +6,8 @@ import {
   getApi,
   hexEncode,
   isFramed,
+  isOfMessage,
+  isPart,
   sameSpec,
 } from '../../../../codec/index.ts'
 import { selectionStore } from '../../../document/selection.ts'
@@ -89,10 +91,10 @@ async function applyReading(
 function completeSpec(stated: Partial<FrameSpec>, { spec, candidates }: FoundFrame): FrameSpec | undefined {
   const { format, side, apiKey, version } = stated
   const namesMessage = [side, apiKey, version].every((part) => part !== undefined)
-  if (format !== undefined && (namesMessage || !isFramed({ format }))) return { ...stated, format }
+  if (format !== undefined && (namesMessage || !isOfMessage({ format }))) return { ...stated, format }
   const fitting = [spec, ...candidates.map((one) => one.spec)].find((one) => sameSpec(one, { ...one, ...stated }))
   if (fitting) return bareSpec(fitting)
-  if (!isFramed(spec)) return undefined
+  if (!isFramed(spec) || isPart(stated)) return undefined
   const newest = getApi(apiKey ?? -1)?.versions.hi ?? Infinity
   return bareSpec({ ...spec, version: Math.min(spec.version ?? 0, newest), ...stated })
 }
@@ -101,7 +103,9 @@ function completeSpec(stated: Partial<FrameSpec>, { spec, candidates }: FoundFra
 async function searchSpec(stated: Partial<FrameSpec>, frame: FoundFrame): Promise<FrameSpec> {
   const spec = await inferSpec(frame.bytes, stated, frame)
   const namesVersion = stated.apiKey !== undefined && stated.version !== undefined
-  return bareSpec(isFramed(spec) || !namesVersion ? spec : { format: 'size+header+body', side: 'response', ...stated })
+  return bareSpec(
+    isOfMessage(spec) || !namesVersion ? spec : { format: 'size+header+body', side: 'response', ...stated },
+  )
 }
 
 /** Takes a link's bytes out of the URL once the page shows something else, or has found a secret in them. Returns a cleanup function. */
