@@ -100,16 +100,21 @@ export const ERROR = {
 } as const
 
 /**
- * Keys of vendors' own APIs. Known are Confluent's from 10000 on, Redpanda's 15000 and AutoMQ's 515. No specification
- * reserves a range, so the other bounds are guesses, and texts say "probably".
+ * Keys of vendors' own APIs. Known are Confluent's from 10000 on, Redpanda's 15000, AutoMQ's 515 and 600 to 602, and
+ * those of Inkless and LinkedIn. No specification reserves a range, so the other bounds are guesses, and texts say "probably".
  */
 const VENDOR_KEYS = [
-  { vendor: 'AutoMQ', from: 500, to: 599 },
+  { vendor: 'AutoMQ', from: 500, to: 602 },
+  { vendor: 'Inkless', from: 500, to: 502 },
+  { vendor: 'LinkedIn', from: 1000, to: 1001 },
   { vendor: 'Confluent', from: 10_000, to: 10_999 },
   { vendor: 'Redpanda', from: 15_000, to: 15_999 },
 ] as const
 
+/** Whose key it may be: `Redpanda's`, `AutoMQ's or Inkless's`. */
 export const vendorOfKey = (apiKey: number): string | undefined =>
-  VENDOR_KEYS.find(({ from, to }) => apiKey >= from && apiKey <= to)?.vendor
+  VENDOR_KEYS.filter(({ from, to }) => apiKey >= from && apiKey <= to)
+    .map(({ vendor }) => `${vendor}'s`)
+    .join(' or ') || undefined
 
 export const apiName = (apiKey: number): string => getApi(apiKey)?.name ?? `API ${String(apiKey)}`

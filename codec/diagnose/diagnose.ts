@@ -38,7 +38,8 @@ import {
 } from './hypotheses/versions.ts'
 import { otherHeaderVersion, wrongCorrelationId } from './hypotheses/header.ts'
 import { wrongBatchField } from './hypotheses/batch-fields.ts'
-import { nullFields, wrongEncoding, wrongValueEncoding } from './hypotheses/encoding.ts'
+import { wrongMagic } from './hypotheses/batch-magic.ts'
+import { nullFields, wrongClientIdLength, wrongEncoding, wrongValueEncoding } from './hypotheses/encoding.ts'
 import { littleEndianBatches, provenBatchLengths, wrongChecksum } from './hypotheses/records.ts'
 import { noSize, oddSize, oddSizeOf, surplusBytes, wrongSize } from './hypotheses/size.ts'
 import { wrongFieldOrder } from './hypotheses/field-order.ts'
@@ -60,7 +61,7 @@ import {
 import { decodePlain } from '../frame/decode.ts'
 import { remarksOn } from './remarks.ts'
 import { isCompleteSpec, recognise, type Recognised } from './recognise/recognise.ts'
-import { consequencesOf, HIDDEN_BATCH_MISTAKES, rootCauseOf } from './root-cause.ts'
+import { consequencesOf, HIDDEN_BATCH_MISTAKES, isConvincing, rootCauseOf } from './root-cause.ts'
 import { strictBreaks } from './hypotheses/strict-break.ts'
 import { BATCH_HYPOTHESES, costOf, tryHypotheses, verifyHypotheses } from './cause/try-attempts.ts'
 import { MIN_ALTERNATIVE_SCORE } from './weights.ts'
@@ -197,16 +198,25 @@ function explanationsOf(
   expectedId?: number,
   request?: Layout,
 ): Explanation[] {
-  // Records that decode after a shifted header leave no room for another cause. Compressed ones show no problem at all.
-  const shifted = tryHypotheses(probe, [wrongBatchField])
-  if (shifted.length > 0) return shifted
+  // Records that decode after a fix of their header leave no room for another cause. Compressed ones may show no problem.
+  const inBatchHeader = tryHypotheses(probe, [wrongMagic, wrongBatchField])
+  if (inBatchHeader.length > 0) return inBatchHeader
   const severe = severeProblems(probe.layout)
   if (severe.length === 0) return explainSoundBytes(probe, lacksSizeBy(probe.spec, chosen), expectedId)
   if (!severe.some(isStructural)) return tryHypotheses(probe, [wrongChecksum])
   if (probe.spec.sizeWidth !== undefined) return tryHypotheses(probe, [oddSize])
   if (probe.missing > MAX_SIZE_ERROR) return tryHypotheses(probe, TRUNCATED_FRAME_HYPOTHESES)
   const found = [...verifyHypotheses(probe, ALL_HYPOTHESES), ...otherExplanations(probe, others, chosen)]
-  return rank(found, { layout: probe.layout, request })
+  const ranked = rank(found, { layout: probe.layout, request })
+  return ranked[0] && isConvincing(ranked[0]) ? ranked : [...explainClientId(probe), ...ranked]
+}
+
+/** Its own text proves the mistake, however broken the body is. It has a budget of its own, as the last resort. */
+function explainClientId(probe: Probe): Explanation[] {
+  const meter = new Meter()
+  const found = tryHypotheses(probe.withMeter(meter), [wrongClientIdLength], true)
+  probe.meter.add(meter)
+  return found.map((one) => ({ ...one, score: Math.max(0, one.score) }))
 }
 
 /** The mistakes that do not stop decoding. Those of the frame come before those inside its nested formats. */

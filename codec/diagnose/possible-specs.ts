@@ -95,7 +95,7 @@ export interface RequestStart {
 /** A header is still accepted if its version is this far ahead of the catalog. */
 const MAX_VERSIONS_AHEAD = 3
 const MAX_CLIENT_ID_LENGTH = 255
-const MIN_CLIENT_ID_LENGTH = 3
+export const MIN_CLIENT_ID_LENGTH = 3
 
 /**
  * The request header at `at`, if there can be one: a known API and version, and a client id that fits. Other versions

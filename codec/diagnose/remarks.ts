@@ -1,6 +1,7 @@
 /** Remarks on bytes that decode cleanly: allowed, but not always expected. */
 import { ERROR } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
+import { MEANINGS } from '../catalog/meaning-tables.ts'
 import { headerVersionOf } from '../frame/header.ts'
 import type { Layout } from '../layout/layout.ts'
 import { ASTERISK } from '../layout/secrets.ts'
@@ -36,6 +37,8 @@ export function remarksOn(layout: Layout, expectedId?: number, checksValues = tr
   if (id >= 0 && layout.value(id) !== expectedId) add('correlation-id', 'warning', id, expectedId)
   const dueHeader = findDueHeaderVersion(layout)
   if (dueHeader !== undefined) add('header-version', 'warning', Math.max(0, layout.row('header')), dueHeader)
+  const swapped = checksValues ? findErrorAsThrottle(layout) : undefined
+  if (swapped) add('error-as-throttle', 'warning', swapped.row, swapped.errorCode)
   for (let row = 0; row < layout.rowCount; row = after(row)) {
     const { secret, isUnvetted, name, role, words, region } = layout.shape(row)
     // These are masked as a precaution, and are no password in clear text.
@@ -66,6 +69,14 @@ export function remarksOn(layout: Layout, expectedId?: number, checksValues = tr
   }
   const ofRecords = checksValues && decodesCleanly(layout) ? remarkOnRecords(layout) : []
   return [...found.values(), ...ofRecords].sort(byOffset)
+}
+
+/** An ErrorCode before a ThrottleTimeMs of 0 still decodes: as the upper half of the throttle time, before an error code of 0. */
+function findErrorAsThrottle(layout: Layout): { row: number; errorCode: number } | undefined {
+  const row = layout.subject.side === 'response' ? layout.row('body.ThrottleTimeMs') : -1
+  if (row < 0 || layout.row('body.ErrorCode') !== row + 1 || layout.value(row + 1) !== 0) return undefined
+  const errorCode = Number(layout.value(row)) / 65_536
+  return errorCode !== 0 && errorCode in MEANINGS.table('errors')!.values ? { row, errorCode } : undefined
 }
 
 /** The header version that the API and version call for, if another was chosen. That of a newer version is not known. */

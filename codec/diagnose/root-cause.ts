@@ -91,7 +91,7 @@ const noFrame = ([size, api]: readonly Problem[]): Problem | undefined =>
     : undefined
 
 /** An explanation with a low score is shown with the others, but is not used as the cause. */
-const isConvincing = ({ score, code }: Explanation): boolean =>
+export const isConvincing = ({ score, code }: Explanation): boolean =>
   score > MIN_CAUSE_SCORE && code !== 'other-api' && code !== 'other-format' && code !== 'other-side'
 
 function fromExplanation({ code, at, facts }: Explanation, severe: readonly Problem[]): RootCause {

@@ -20,5 +20,5 @@ export function describeUnknownKey(named: string): string {
   if (isPlainStart(key))
     return `${bytes} A SASL/PLAIN token begins with a zero and the user’s name, here with “${String.fromCharCode(key)}”. So the client may have sent such a token without a SaslAuthenticate request around it.`
   const vendor = vendorOfKey(key)
-  return vendor === undefined ? bytes : `${bytes} It is probably one of ${vendor}’s own APIs.`
+  return vendor === undefined ? bytes : `${bytes} It is probably one of ${vendor.replaceAll("'", '’')} own APIs.`
 }

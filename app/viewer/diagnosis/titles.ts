@@ -80,6 +80,7 @@ const REMARK_TITLES: Partial<Record<Remark['code'], string>> = {
   refused: 'The broker refused this version.',
   'refused-as-asked': 'The refusal has the wrong version.',
   'nothing-whole': 'No batch is complete.',
+  'error-as-throttle': 'ErrorCode and ThrottleTimeMs are probably swapped.',
   'control-bytes': 'A string ends in control bytes.',
   'tag-order': 'The tags are out of order.',
   'late-records': 'A record is later than maxTimestamp.',

@@ -50,7 +50,7 @@ function describeVendorKeys(announced: readonly Announced[]): string[] {
   const vendors = announced.flatMap(({ apiKey }) => vendorOfKey(apiKey) ?? [])
   return [...new Set(vendors)].map((vendor) => {
     const count = vendors.filter((one) => one === vendor).length
-    return `${formatQuantity(count, 'API')} outside Apache Kafka, probably ${vendor}'s`
+    return `${formatQuantity(count, 'API')} outside Apache Kafka, probably ${vendor}`
   })
 }
 

@@ -9,9 +9,11 @@ import { fixOf, isEffective, withSizeChange } from '../hypotheses/change-bytes.t
 import { type Cause, type Fix, type Explanation, type ExplanationCode } from '../diagnosis.ts'
 import { isWeak } from './doubts.ts'
 import { withLeadPerElement, type WithMisfit, withNeighbours } from './equal-fits.ts'
+import { hidesMissingContent } from './missing-content.ts'
 import { rank } from './rank.ts'
 import { decodesCleanly, severeProblems, lacksOnlyItsEnd } from '../severe-problems.ts'
 import { wrongBatchField } from '../hypotheses/batch-fields.ts'
+import { wrongMagic } from '../hypotheses/batch-magic.ts'
 import { recordNumbers } from '../hypotheses/record-numbers.ts'
 import {
   provenBatchLengths,
@@ -33,6 +35,7 @@ export const costOf = (code: ExplanationCode): number => MISTAKE_COSTS[code] ?? 
 /** Mistakes inside record batches. They are independent of those in the frame around them. */
 export const BATCH_HYPOTHESES: readonly Hypothesis[] = [
   wrongChecksum,
+  wrongMagic,
   provenBatchLengths,
   littleEndianBatches,
   wrongBatchField,
@@ -87,6 +90,7 @@ function tryAttempt(probe: Probe, attempt: FixAttempt, isFollowUp: boolean): Tri
   const repaired = attempt.changes && repair(probe, attempt, fixedSpec, isFollowUp)
   if (!asIs && !repaired) return undefined
   const shown = repaired?.layout ?? asIs!
+  if (hidesMissingContent(attempt, probe.layout, shown)) return undefined
   const isAbsurd = (OTHER_READINGS.has(code) || attempt.isRare === true) && hasAbsurdValues(shown)
   if (isAbsurd && OTHER_READINGS.has(code)) return undefined
   const api = spec.apiKey === undefined ? undefined : getApi(spec.apiKey)
@@ -175,7 +179,9 @@ function repair(probe: Probe, attempt: FixAttempt, spec: FrameSpec, isFollowUp: 
   }
   // The batches confirm the length of their field, whatever is wrong inside them.
   const isConfirmed =
-    decodesCleanly(layout) || (attempt.code === 'records-length' && isBrokenOnlyInRecords && !attempt.also?.length)
+    decodesCleanly(layout) ||
+    attempt.isPartial === true ||
+    (attempt.code === 'records-length' && isBrokenOnlyInRecords && !attempt.also?.length)
   return isConfirmed ? { fixed, layout, fix: fixOf(bytes, fixed, changes), also: causes, cost } : undefined
 }
 

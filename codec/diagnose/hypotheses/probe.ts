@@ -33,6 +33,8 @@ export interface FixAttempt {
   readonly defaultsScore?: number
   /** Rare mistakes and pairs repair nearly any bytes, so the values after their fix must make sense too. */
   readonly isRare?: boolean
+  /** Whether the bytes prove the mistake by themselves, so that its fix may leave other errors. */
+  readonly isPartial?: boolean
   /**
    * `fit` if the only evidence is that the bytes then fit, and `ambiguous` if they suggest another mistake too. Undefined
    * for evidence of its own, such as a size, a checksum or a batch.

@@ -7,6 +7,7 @@ import { int32At } from '../../bytes/numbers.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { MAX_SMALL_NUMBER, MIN_UNSIZED_BYTES } from '../../input/proof/proof.ts'
 import { startsShiftedBatch } from '../hypotheses/batch-fields.ts'
+import { hasWrongMagic } from '../hypotheses/batch-magic.ts'
 import { startsValidRecords } from '../../records/valid-records.ts'
 import { findValidBatch } from '../../records/unaligned.ts'
 import { BATCHES_WITHIN } from '../../nested/batches-within.ts'
@@ -281,7 +282,7 @@ export function isCompleteSpec(chosen: Chosen): chosen is FrameSpec {
 
 /** A format that bytes cannot have by chance, whoever sent them. */
 function ownFormat(bytes: Uint8Array): FrameSpec['format'] | undefined {
-  if (startsValidRecords(bytes) || startsShiftedBatch(bytes)) return 'recordset'
+  if (startsValidRecords(bytes) || hasWrongMagic(bytes) || startsShiftedBatch(bytes)) return 'recordset'
   return SASL_FRAME.fits(bytes) ? `reading:${SASL_FRAME.name}` : undefined
 }
 

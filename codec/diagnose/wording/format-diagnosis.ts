@@ -109,7 +109,15 @@ function adviseOnCause(code: ExplanationCode, context: SentenceContext): Advice 
   const places = countPlaces(code, context.facts)
   const repeats =
     places > 1 ? ` This mistake occurs in ${formatCount(places, 'place')}, and each must be corrected.` : ''
-  return { ...advice, text: advice.text + repeats + describeNeighbours(context.facts) }
+  const { zeros, zerosAt, rest } = context.facts
+  const text = advice.text + repeats + describeNeighbours(context.facts)
+  if (rest === 'unexplained') return { ...advice, text: `${text} The rest of the frame has another mistake.` }
+  if (zeros === undefined) return { ...advice, text }
+  const leftovers = `${formatQuantity(Number(zeros), 'zero byte')} at 0x${hexDigits(Number(zerosAt))}`
+  return {
+    text: `${text} The unused room in the buffer remains as ${leftovers}.`,
+    remedy: `${advice.remedy ?? ''} Remove the unused room.`.trim(),
+  }
 }
 
 function describeNeighbours({ orMissing, orResized, orExtra }: ExplanationDetails): string {

@@ -1,6 +1,7 @@
 /** Puts a remark into words. */
 import { hexDigits } from '../../bytes/hex.ts'
 import { formatCount, formatExactDuration } from '../../bytes/quantities.ts'
+import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import { describeOffsetDelta, describeOffsetEffect, OFFSET_DELTA_REMEDY } from '../../rules/offset-deltas.ts'
 import type { Remark, RemarkCode } from '../diagnosis.ts'
 
@@ -24,6 +25,8 @@ const SENTENCES: Record<RemarkCode, string> = {
     'the record set has no complete batch, only a partial one. If a consumer keeps getting this, its fetch size limit is below the size of one batch',
   'control-bytes':
     "the string ends in control bytes. Check its length: it may count a terminating NUL, which Kafka's strings do not have, or bytes of the next field",
+  'error-as-throttle':
+    'this is probably ErrorCode $, written before a ThrottleTimeMs of 0. A client reads it as success, and waits. Write ThrottleTimeMs first, then ErrorCode',
   'tag-order':
     'tagged fields must be in ascending order of their tags (KIP-482). Kafka accepts these, but the encoder should sort them',
   'late-records':
@@ -41,6 +44,8 @@ function describeRemark({ code, expected, late, misnumbered }: Remark): string {
     const { first, batches } = misnumbered
     return `${describeOffsetDelta(first)}.${countBatches(batches)} ${describeOffsetEffect(first)}. ${SENTENCES[code]}.`
   }
+  if (code === 'error-as-throttle')
+    return `${SENTENCES[code].replace('$', `${expected} (${MEANINGS.table('errors')!.values[expected!]!.name})`)}.`
   if (!late) return `${SENTENCES[code]}${expected === undefined ? '' : `. It should be ${expected}`}.`
   const latest = expected === undefined ? '' : ` The latest record has ${expected}.`
   return `${SENTENCES[code].replace('$', formatExactDuration(BigInt(late.by))!)}.${latest}${countBatches(late.batches)}`
