@@ -1,7 +1,7 @@
 /** A React context for the bytes being displayed: those of a document, or the content of one of its compressed rows. */
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
-import type { Layout, Range, ResolvedField } from '../../codec/index.ts'
+import type { Diagnostic, Layout, Range, ResolvedField } from '../../codec/index.ts'
 import type { ByteDocument, DocumentState } from './byte-document.ts'
 import type { NodeRef } from './selection.ts'
 
@@ -16,9 +16,9 @@ export interface ShownBytes {
   /** The bytes that most likely caused the error after them. */
   readonly cause?: Range
   /** What is wrong with them, for the inspector. */
-  readonly fault?: Fault | undefined
+  readonly fault?: Diagnostic | undefined
   /** The causes of a malformed frame, in byte order. They are told above the tree, so the inspector does not repeat `fault`. */
-  readonly mistakes?: readonly Mistake[] | undefined
+  readonly mistakes?: readonly Diagnostic[] | undefined
   /** Its fields that take part in a mismatch between a response and its request. */
   readonly ruleMarks?: readonly RuleMark[] | undefined
   /** The frame as it was meant, which grid, tree and inspector show in place of the document's layout. */
@@ -35,39 +35,7 @@ export interface ShownBytes {
   readonly stepOf?: (layout: Layout, row: number, absent?: ResolvedField) => RowStep | undefined
 }
 
-/** The cause of a malformed frame, and its fix. */
-export interface Fault {
-  readonly path: string
-  /** The broker's rule, if the bytes are well-formed. */
-  readonly rule?: string
-  readonly cause: string
-  /** Whether the cause rests on a guess. */
-  readonly isUnsure?: boolean
-  readonly fix?: string | undefined
-  /** The bytes that the fix replaces, and their replacement. */
-  readonly change?: { readonly before: Uint8Array; readonly after: Uint8Array } | undefined
-}
-
-/** One cause of a malformed frame. */
-export interface Mistake {
-  /** From 1; undefined for the only one. */
-  readonly number?: number | undefined
-  readonly title: string
-  readonly text: string
-  readonly remedy?: string | undefined
-  /** Its row in the layout that is shown. */
-  readonly path: string
-  /** Its bytes, which are none if something is missing; undefined if only the row is known. */
-  readonly range?: Range | undefined
-  /** What the fix writes in place of `range`; undefined if that is not known or could be secret. */
-  readonly replacement?: Uint8Array | undefined
-  /** Whether the frame only lacks its end. The lengths that reach beyond it are then no faults. */
-  readonly isTruncation?: boolean
-  /** `Possible` if the diagnosis has a doubt, and otherwise `Likely` if the reading of the bytes is a guess. */
-  readonly hedge?: 'Possible' | 'Likely' | undefined
-}
-
-export interface RuleMark extends Pick<Mistake, 'number' | 'path'> {
+export interface RuleMark extends Pick<Diagnostic, 'number' | 'path'> {
   /** A few words for its row. */
   readonly label: string
   /** True in the response; false for the request's field, which only shows what was asked. */

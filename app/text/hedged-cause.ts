@@ -1,3 +1,7 @@
-/** The title of a cause that is not certain. A name at its start, such as CRC or ApiVersions, keeps its capitals. */
-export const hedgeCause = (hedge: 'Possible' | 'Likely', title: string): string =>
-  `${hedge} cause: ${title.replace(/^[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())}`
+import type { Diagnostic } from '../../codec/index.ts'
+
+/** A heading, with its doubt. A name at its start, such as CRC or ApiVersions, keeps its capitals. */
+export function titleOfCause({ title, hedge }: Pick<Diagnostic, 'title' | 'hedge'>): string {
+  const heading = title.replace(/\.$/, '')
+  return hedge ? `${hedge} cause: ${heading.replace(/^[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())}` : heading
+}

@@ -6,10 +6,8 @@ import {
   recogniseClient,
   decodeAs,
   diagnose,
-  explanationTitle,
-  formatCauses,
-  adviseOnRootCause,
-  joinAdvice,
+  describeDiagnosis,
+  type DescribedDiagnosis,
   findDamagedLines,
   findFrames,
   namesTopicIds,
@@ -21,7 +19,6 @@ import {
   parseTypedHex,
   isInputProblem,
   isMeantAsMessage,
-  findChange,
   loadExplainer,
   findProse,
   loadSchemas,
@@ -42,15 +39,7 @@ import {
   type SchemaSources,
 } from '../../codec/index.ts'
 import { countLines, ItemLister } from './paste-items.ts'
-import {
-  type DiagnosisContext,
-  type ExplainedCause,
-  type MainProblem,
-  type FoundFrame,
-  MAX_MARKED_TEXT,
-  type InputResult,
-  type WorkerDiagnosis,
-} from './paste-types.ts'
+import { type DiagnosisContext, type FoundFrame, MAX_MARKED_TEXT, type InputResult } from './paste-types.ts'
 import { readPart } from './read-part.ts'
 
 /** The number of matching specs that are offered. */
@@ -230,32 +219,7 @@ export function diagnoseFrame(
   bytes: Uint8Array,
   spec: Partial<FrameSpec>,
   { expectedCorrelationId, request, isMasked }: DiagnosisContext = {},
-): WorkerDiagnosis {
+): DescribedDiagnosis {
   const requestLayout = request && decodeAs(request.bytes, request.spec)
-  const { layout: _, ...diagnosis } = diagnose(bytes, { ...spec, expectedCorrelationId, requestLayout, isMasked })
-  return { ...diagnosis, finding: describeCause(diagnosis), causes: listCauses(diagnosis) }
-}
-
-function listCauses({ rootCause, explanations: [best] }: WorkerDiagnosis): ExplainedCause[] | undefined {
-  if (!best || best.code !== rootCause?.code) return undefined
-  const { causes, newSize } = formatCauses(best)
-  return causes.map((cause, i) => {
-    const { title, text, remedy: advice, at } = cause
-    const remedy = [advice, i === causes.length - 1 && newSize].filter(Boolean).join(' ')
-    return { title, text, remedy, ...at, change: findChange(best, cause) }
-  })
-}
-
-function describeCause({ rootCause, explanations: [best], foreign }: WorkerDiagnosis): MainProblem | undefined {
-  if (!rootCause) return undefined
-  const advice = adviseOnRootCause(rootCause, best)
-  const { text, remedy } = best?.also?.length ? { text: joinAdvice(advice), remedy: undefined } : advice
-  const explained = best?.code === rootCause.code ? `${explanationTitle(best)}.` : undefined
-  return {
-    title: foreign ? 'This is not Kafka.' : explained,
-    text,
-    remedy,
-    path: rootCause.path,
-    offset: rootCause.offset,
-  }
+  return describeDiagnosis(diagnose(bytes, { ...spec, expectedCorrelationId, requestLayout, isMasked }))
 }

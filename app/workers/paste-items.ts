@@ -1,20 +1,21 @@
 /** Lists all that was found in a paste, ranks it, and counts the lines that were not read. */
 import {
+  assess,
   checkResponse,
   type ErrorAnswer,
   type FoundFrame,
   hasHeader,
   isBroken,
-  judgeLayout,
   outlineFrame,
   locateFrame,
   type ParsedInput,
   ranksBelowErrors,
+  remarksOn,
   type SourceText,
 } from '../../codec/index.ts'
 import type { InputResult, PasteItem } from './paste-types.ts'
 
-const RANK = { malformed: 0, brokenRule: 1, error: 2, errorCode: 3, frame: 4, record: 5, routineError: 6, guess: 7 }
+const RANK = { malformed: 0, warning: 1, error: 2, errorCode: 3, frame: 4, record: 5, routineError: 6, guess: 7 }
 
 /** Later frames are ranked without their rules and error codes. So many are read as a conversation, which has findings. */
 const MAX_JUDGED_FRAMES = 500
@@ -62,11 +63,12 @@ export class ItemLister {
   #rank({ worst, spec, layout }: FoundFrame, index: number, partner = -1): number {
     if (isBroken(worst)) return RANK.malformed
     if (index >= MAX_JUDGED_FRAMES || !hasHeader(spec)) return RANK.frame
-    if (spec.side === 'request')
-      return judgeLayout(layout, [], spec).violations.length > 0 ? RANK.brokenRule : RANK.frame
-    const request = this.#judged[partner]
-    if (request && checkResponse(layout, request.layout).length > 0) return RANK.brokenRule
-    return outlineFrame(layout).errors.length > 0 ? RANK.errorCode : RANK.frame
+    const request = this.#judged[partner]?.layout
+    const mismatches = request && checkResponse(layout, request, { races: 'remark' })
+    // A diagnosis would take too long for so many frames.
+    const { severity } = assess({ layout, spec, mismatches, diagnosis: { remarks: remarksOn(layout) } })
+    if (severity === 'warning') return RANK.warning
+    return spec.side === 'response' && outlineFrame(layout).errors.length > 0 ? RANK.errorCode : RANK.frame
   }
 }
 

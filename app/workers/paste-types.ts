@@ -1,7 +1,6 @@
 /** The results of the paste worker: an input, the frames in it, and diagnoses. */
 import type {
   Precedent,
-  Diagnosis,
   TextExplanation,
   FoundFrame as FrameWithRows,
   InputChunk,
@@ -10,7 +9,6 @@ import type {
   Range,
   FrameSpec,
   KafkaClient,
-  Splice,
   StrayLines,
 } from '../../codec/index.ts'
 
@@ -96,28 +94,4 @@ export interface DiagnosisContext {
   readonly isMasked?: boolean | undefined
   /** The request of a response. */
   readonly request?: { readonly bytes: Uint8Array; readonly spec: FrameSpec } | undefined
-}
-
-/** A diagnosis without its layout, which stays in the worker. */
-export type WorkerDiagnosis = Omit<Diagnosis, 'layout'> & {
-  readonly finding?: MainProblem | undefined
-  /** The mistakes of the best explanation in byte order, if that is the root cause. */
-  readonly causes?: readonly ExplainedCause[] | undefined
-}
-
-export interface ExplainedCause extends MainProblem {
-  readonly title: string
-  readonly end: number
-  /** The part of the fix that is at this place. */
-  readonly change: Splice | undefined
-}
-
-/** The root cause. The worker formats it, so that the first script does not need those texts. */
-export interface MainProblem {
-  /** A few words; undefined for a problem of the layout, whose title the page supplies. */
-  readonly title: string | undefined
-  readonly text: string
-  readonly remedy?: string | undefined
-  readonly path: string
-  readonly offset: number
 }

@@ -1,9 +1,9 @@
 /** Single jobs for workers. Each rejects with Stopped when its signal ends it. */
 import type { Remote } from 'comlink'
-import type { Decompress, FrameSpec, InputForm, Range, SchemaSources } from '../../codec/index.ts'
+import type { Decompress, DescribedDiagnosis, FrameSpec, InputForm, Range, SchemaSources } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
 import type { DecompressApi, DecompressedFile } from './decompress-worker.ts'
-import type { DiagnosisContext, InputResult, WorkerDiagnosis } from './paste-types.ts'
+import type { DiagnosisContext, InputResult } from './paste-types.ts'
 import type { PasteApi } from './paste-worker.ts'
 import { WorkerClient } from './worker-client.ts'
 
@@ -78,7 +78,7 @@ export const diagnoseInWorker = (
   spec: Partial<FrameSpec>,
   options: JobOptions,
   context?: DiagnosisContext,
-): Promise<WorkerDiagnosis> =>
+): Promise<DescribedDiagnosis> =>
   loadCode(() => run((api) => api.diagnoseFrame(bytes, spec, context), options), 'The diagnosis')
 
 const startDecompressor = (): WorkerClient<DecompressApi, number> =>

@@ -91,11 +91,6 @@ function unmaskCause(diagnosis: Diagnosis): Diagnosis {
   return { ...diagnosis, rootCause: { ...unmask(cause), ...(cause.problem && { problem: unmask(cause.problem) }) } }
 }
 
-const unmaskProblems = (assessment: Assessment): Assessment => ({
-  ...assessment,
-  entries: assessment.entries.map((one) => (one.kind === 'problem' ? { ...one, problem: unmask(one.problem) } : one)),
-})
-
 /** `chosen` is what the options say about every frame. */
 export async function* decodeFrames(
   { count, frames }: Pick<FoundInput, 'count'> & { readonly frames: AsyncIterable<InputFrame> },
@@ -133,8 +128,7 @@ export async function* decodeFrames(
     const spaces = await openAllCompressed(layout, { limit, onLimit })
     const diagnosis = { ...(showSecrets === true ? unmaskCause(diagnosed) : diagnosed), layout }
     const { spec, outOfTurn } = found
-    const assessed = assessFrame(diagnosis, { decompressed: spaces.slice(1), spec, request, outOfTurn })
-    const assessment = showSecrets === true ? unmaskProblems(assessed) : assessed
+    const assessment = assessFrame(diagnosis, { decompressed: spaces.slice(1), spec, request, outOfTurn, showSecrets })
     if (diagnosis.spec.side === 'request') requests.add(index, found.bytes, diagnosis.spec)
     yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, assessment, request }
     // A closed pipe is noticed only if other events can be handled in between.

@@ -21,6 +21,7 @@ import {
   isBroken,
   isFixTold,
   listRepairs,
+  rankEntries,
   UNRECOGNISED_FORMAT,
   statesDoubt,
   withShortPaths,
@@ -81,7 +82,13 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
     ...others.slice(0, MAX_ALTERNATIVES).map(({ what, why }) => [`${paint('bold', what)}: ${why}`]),
   ]
   const recognition = describeRecognition(found)
-  const independent = linesOf(problems.filter(({ isConsequence, isInCause }) => !isConsequence && !isInCause))
+  const isOwnLine = (one: Entry): boolean =>
+    one.kind === 'problem' ? !one.isConsequence && !one.isInCause : one.kind !== 'cause'
+  const ranked = [...rankEntries(assessment), ...problems.filter(({ isOfValue }) => isOfValue)].filter(isOwnLine)
+  const firstOther = ranked.findIndex(({ kind }) => kind !== 'problem')
+  const rest = firstOther < 0 ? [] : ranked.splice(firstOther)
+  const afterRules = rest.splice(rest.findLastIndex(({ kind }) => kind === 'rule') + 1)
+  const independent = linesOf(ranked)
   const folded = foldConsequences(
     problems.filter(({ isConsequence, severity }) => isConsequence && isBroken(severity)).map(describe),
     paint,
@@ -92,10 +99,9 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
     ...(mistake === '' ? [...independent, ...folded] : [...folded, ...independent]),
     ...(cause && found.isTextGuessed ? [DEPENDS_ON_READING] : []),
     ...problems.flatMap(({ reaction }) => (reaction ? formatReaction(reaction, assessment.isMisread) : [])),
-    ...linesOf(entriesOf(assessment, 'rule')),
+    ...linesOf(rest),
     ...(secrets.length === 0 ? correctedLines(frame) : []),
-    ...linesOf(entriesOf(assessment, 'mismatch')),
-    ...linesOf(entriesOf(assessment, 'remark')),
+    ...linesOf(afterRules),
     ...(offered.length === 0
       ? []
       : [untold.length < explanations.length ? 'Alternatives:' : 'Fixes and alternatives:']),

@@ -1,16 +1,10 @@
 // @module-tag slow
 /** A frame is judged alike in a paste and in a capture. */
 import { describe, expect, it } from 'vitest'
-import { hexDecode, hexEncode, int32At, withShortPaths } from '../../codec/index.ts'
-import { kafkaFrames } from '../../codec/testdata/capture-files.ts'
-import {
-  generateTrials,
-  layoutOf,
-  seededPick,
-  type SoundFrame,
-  type Trial,
-} from '../../codec/testdata/diagnosis-trials.ts'
+import { hexEncode, int32At, withShortPaths } from '../../codec/index.ts'
+import { generateTrials, layoutOf, seededPick, type Trial } from '../../codec/testdata/diagnosis-trials.ts'
 import { generateLoopTrials } from '../../codec/testdata/loop-trials.ts'
+import { type Recorded, RECORDED } from '../../codec/testdata/recorded-frames.ts'
 import { runs } from '../../codec/testdata/runs.ts'
 import { generateSlips, SLIPS } from '../../codec/testdata/slip-trials.ts'
 import { pcapFile } from '../../codec/testdata/traffic/files.ts'
@@ -18,28 +12,6 @@ import { exchanges, scripted, type Step, toPackets } from '../../codec/testdata/
 import { runWith } from '../testing/fake-io.ts'
 
 const SEED = Number(process.env.TEST_SEED ?? 1 + Math.floor(Math.random() * 1e6))
-
-interface Recorded extends SoundFrame {
-  /** For a response. */
-  readonly request?: Uint8Array
-}
-
-/** Each recorded request, and each response with its request. */
-const RECORDED = kafkaFrames()
-  .flatMap(({ capture, stream, n, side, apiKey, version, hex }, _, all): Recorded | [] => {
-    const frame = { bytes: hexDecode(hex)!, known: { side, apiKey, version } }
-    if (side === 'request') return frame
-    const request = all.findLast(
-      (one) =>
-        one.capture === capture &&
-        one.stream === stream &&
-        one.n < n &&
-        one.side === 'request' &&
-        one.hex.slice(16, 24) === hex.slice(8, 16),
-    )
-    return request ? { ...frame, request: hexDecode(request.hex)! } : []
-  })
-  .filter((frame) => frame.bytes.length <= 2048 && layoutOf(frame).problems.length === 0)
 
 const stepsOf = ({ request }: Recorded, bytes: Uint8Array): Step[] =>
   request

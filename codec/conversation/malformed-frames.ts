@@ -10,7 +10,7 @@ import { assess, type Assessment, type Entry, rankEntries } from '../diagnose/as
 import { diagnose } from '../diagnose/diagnose.ts'
 import type { Explanation } from '../diagnose/diagnosis.ts'
 import { countSpareBytes, severeProblems } from '../diagnose/severe-problems.ts'
-import { formatCauseTitle, formatEntry, formatLabelledCause } from '../diagnose/wording/format-entry.ts'
+import { formatCauseTitle, formatEntry, formatLabelledCause } from '../diagnose/format-entry.ts'
 import { decodeAs, decodePlain } from '../frame/decode.ts'
 import type { Layout } from '../layout/layout.ts'
 import { MAX_FRAME_BYTES } from '../layout/problem.ts'

@@ -3,30 +3,29 @@
  *
  *     decoder's problems --+
  *     broker's rules ------+
- *     response's rules ----+--> entries, each once --> status, severity, and the order in which a verdict tells them
+ *     response's rules ----+--> entries, each once, with title, text and fixes --> status, and their order
  *     diagnosis -----------+
  *
  * `assessFrame` gathers all the evidence. The page has it in stages, because its diagnosis comes from a worker and the
  * response's rules load on demand; a long list has no time for a diagnosis. Both pass what they have.
  */
+import type { Edit } from '../edit/edit.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
+import { formatProblem } from '../layout/format-problem.ts'
 import type { Layout } from '../layout/layout.ts'
+import { unmask } from '../layout/masked-problems.ts'
 import { bySeverity, isBroken, type Problem, type Severity, worstOf } from '../layout/problem.ts'
 import { isValueProblem } from '../nested/values/resolve.ts'
+import { VERSION_CODES } from '../rules/frame-rules.ts'
 import type { Reaction } from '../rules/reaction.ts'
 import type { ResponseMismatch } from '../rules/response/check-response.ts'
 import { judgeLayout, type LayoutVerdict } from '../rules/verdict.ts'
-import type { Violation } from '../rules/violations.ts'
-import {
-  type Diagnosis,
-  type Explanation,
-  isNested,
-  listRepairs,
-  type OfferedRepair,
-  type Remark,
-  type RootCause,
-} from './diagnosis.ts'
+import { formatViolationFix, formatViolationReaction, type Violation } from '../rules/violations.ts'
+import { isNested, listRepairs, type OfferedRepair, type Remark, type RootCause } from './diagnosis.ts'
+import type { DescribedDiagnosis, Diagnostic } from './diagnostic.ts'
 import { byOffset, isRecordRemark, remarkOnRecords } from './record-remarks.ts'
+import { formatRemark } from './wording/format-remark.ts'
+import { titleOfProblem, titleOfRemark } from './wording/titles.ts'
 
 export interface FrameEvidence {
   readonly layout: Layout
@@ -36,24 +35,30 @@ export interface FrameEvidence {
   readonly isGuess?: boolean | undefined
   /** How the frame was found: a log's frame can have stand-ins for its records. */
   readonly spec?: FrameSpec | undefined
-  readonly diagnosis?: Partial<Omit<Diagnosis, 'layout'>> | undefined
+  readonly diagnosis?: Partial<DescribedDiagnosis> | undefined
   readonly mismatches?: readonly ResponseMismatch[] | undefined
+  /** Whether problems may quote the bytes of a secret. */
+  readonly showSecrets?: boolean | undefined
 }
 
-interface Placed {
+/** New bytes, or edits of fields. */
+export type EntryFix = OfferedRepair | readonly Edit[]
+
+interface Placed extends Diagnostic {
   readonly code: string
   readonly severity: Severity
-  readonly path: string
   readonly start: number
   readonly end: number
+  /** The best comes first. */
+  readonly fixes: readonly EntryFix[]
 }
 
 export interface CauseEntry extends Placed {
   readonly kind: 'cause'
   readonly cause: RootCause
-  /** The explanation that it comes from, with its doubt. */
-  readonly explanation: Explanation | undefined
-  readonly repairs: readonly OfferedRepair[]
+  /** The row nearest to `path`, which may name a field that is missing. */
+  readonly rowPath: string
+  readonly fixes: readonly OfferedRepair[]
   /** False for what only explains a note, such as the truncated batch at the end of a Fetch response. */
   readonly isMistake: boolean
 }
@@ -95,31 +100,32 @@ export const entriesOf = <Kind extends Entry['kind']>(
 ): Extract<Entry, { kind: Kind }>[] => entries.filter((one): one is Extract<Entry, { kind: Kind }> => one.kind === kind)
 
 export function assess(evidence: FrameEvidence): Assessment {
-  const { layout, decompressed = [], diagnosis = {}, mismatches = [] } = evidence
+  const { layout, decompressed = [], diagnosis = {}, mismatches = [], showSecrets } = evidence
   const { status, violations, malformed } = applyRules(evidence)
   const cause = findCause(evidence)
   const follows = findConsequences(evidence, cause)
   const namesCrc = cause?.explanation?.also?.some(({ code }) => code === 'crc') === true
   const entries: Entry[] = cause ? [cause] : []
   for (const [space, { problems }] of [layout, ...decompressed].entries())
-    for (const problem of problems)
+    for (const found of problems) {
+      const problem = showSecrets === true ? unmask(found) : found
+      const isOfValue = isValueProblem(problem)
       entries.push({
         ...placeOf(problem, problem.severity),
         kind: 'problem',
+        title: titleOfProblem(problem, isOfValue),
+        text: formatProblem(problem),
         problem,
         space,
         isConsequence: space === 0 && follows(problem),
         isInCause: namesCrc && problem.code === 'crc-mismatch',
-        isOfValue: isValueProblem(problem),
-        reaction: problem === malformed?.problem ? malformed.reaction : undefined,
+        isOfValue,
+        reaction: found === malformed?.problem ? malformed.reaction : undefined,
       })
-  for (const violation of violations) entries.push({ ...placeOf(violation, 'warning'), kind: 'rule', violation })
-  for (const mismatch of mismatches)
-    entries.push({ ...placeOf(mismatch, mismatch.race === 'likely' ? 'info' : 'warning'), kind: 'mismatch', mismatch })
+    }
+  entries.push(...violations.map(toRuleEntry), ...mismatches.map((one) => toMismatchEntry(one, cause)))
   const isTold = ({ code }: Remark): boolean => [...violations, ...mismatches].some((one) => one.code === code)
-  for (const remark of listRemarks(evidence, cause))
-    if (!isTold(remark))
-      entries.push({ ...placeOf({ ...remark, start: remark.offset }, remark.severity), kind: 'remark', remark })
+  for (const remark of listRemarks(evidence, cause)) if (!isTold(remark)) entries.push(toRemarkEntry(remark))
   const isMalformed =
     isBroken(diagnosis.severity) || entries.some(({ kind, code }) => kind === 'remark' && code === 'size-missing')
   return {
@@ -130,12 +136,42 @@ export function assess(evidence: FrameEvidence): Assessment {
   }
 }
 
-const placeOf = ({ code, path, start, end }: Omit<Placed, 'severity'>, severity: Severity): Placed => ({
+const placeOf = ({ code, path, start, end }: Pick<Placed, 'code' | 'path' | 'start' | 'end'>, severity: Severity) => ({
   code,
   severity,
   path,
   start,
   end,
+  fixes: [],
+})
+
+const toRuleEntry = (violation: Violation): Entry => ({
+  ...placeOf(violation, 'warning'),
+  kind: 'rule',
+  isRule: true,
+  title: violation.rule,
+  text: [violation.rule, formatViolationReaction(violation)].filter(Boolean).join(' '),
+  remedy: formatViolationFix(violation),
+  fixes: violation.fix ? [[violation.fix]] : [],
+  violation,
+})
+
+/** A diagnosis can have found the same mistake, and then knows its fix. */
+const toMismatchEntry = (mismatch: ResponseMismatch, cause: CauseEntry | undefined): Entry => ({
+  ...placeOf(mismatch, mismatch.race === 'likely' ? 'info' : 'warning'),
+  ...(cause?.code === mismatch.code && { fixes: cause.fixes, remedy: cause.remedy }),
+  kind: 'mismatch',
+  title: mismatch.title,
+  text: `${mismatch.title} ${mismatch.rule}`,
+  mismatch,
+})
+
+const toRemarkEntry = (remark: Remark): Entry => ({
+  ...placeOf({ ...remark, start: remark.offset }, remark.severity),
+  kind: 'remark',
+  title: titleOfRemark(remark),
+  text: formatRemark(remark),
+  remark,
 })
 
 /** No rule is applied to bytes of another protocol, or to a body whose API is only a guess. */
@@ -154,16 +190,18 @@ function applyRules({ layout, decompressed, spec, isGuess, diagnosis }: FrameEvi
 const stopsDecoding = ({ problems }: Layout): boolean => problems.some(({ severity }) => isBroken(severity))
 
 function findCause({ layout, diagnosis = {} }: FrameEvidence): CauseEntry | undefined {
-  const { rootCause: cause, explanations: [best] = [], severity = 'none' } = diagnosis
-  if (!cause) return undefined
+  const { rootCause: cause, described, explanations: [best] = [], severity = 'none' } = diagnosis
+  if (!cause || !described) return undefined
   const explanation = best?.code === cause.code ? best : undefined
   const isHidden = !cause.problem && isBroken(severity)
   return {
+    ...described,
     ...placeOf({ ...cause, start: cause.offset }, severity === 'none' ? 'info' : severity),
+    rowPath: described.path,
     kind: 'cause',
     cause,
     explanation,
-    repairs: explanation ? listRepairs(explanation) : [],
+    fixes: explanation ? listRepairs(explanation) : [],
     isMistake: stopsDecoding(layout) || isHidden || isNested(cause) || cause.code === 'error-35-layout',
   }
 }
@@ -195,16 +233,32 @@ function listRemarks(
   )
 }
 
-const RANKS = ['mistake', 'broken', 'rule', 'mismatch', 'cause', 'problem', 'remark', 'note'] as const
+/** Whether it only says that a version was removed or is unstable, which is no mistake in the frame. */
+export const isAboutRelease = ({ code }: Pick<Entry, 'code'>): boolean =>
+  VERSION_CODES.includes(code) && code !== 'future-version'
+
+const RANKS = [
+  'mistake',
+  'broken',
+  'rule',
+  'mismatch',
+  'cause',
+  'problem',
+  'remark',
+  'release',
+  'race',
+  'note',
+] as const
 
 /** The entries in the order in which they make the verdict. The problems of keys and values make none. */
 export function rankEntries({ entries, status }: Assessment): Entry[] {
   const isMismatchToo = ({ code }: Entry): boolean =>
     entries.some((one) => one.kind === 'mismatch' && one.code === code)
   const classify = (entry: Entry): (typeof RANKS)[number] => {
-    if (entry.kind === 'rule' || entry.kind === 'mismatch') return entry.kind
+    if (entry.kind === 'rule') return isAboutRelease(entry) ? 'release' : 'rule'
+    if (entry.kind === 'mismatch') return entry.severity === 'info' ? 'race' : 'mismatch'
     if (entry.kind === 'cause') {
-      const hasOwnRepair = entry.repairs.length > 0 && !isMismatchToo(entry)
+      const hasOwnRepair = entry.fixes.length > 0 && !isMismatchToo(entry)
       return hasOwnRepair || (entry.isMistake && isBroken(entry.severity)) ? 'mistake' : 'cause'
     }
     if (entry.kind === 'problem' && (isBroken(entry.severity) || (entry.reaction && status === 'malformed')))

@@ -12,7 +12,7 @@ import { type Assessment, entriesOf, type Entry, rankEntries } from './assessmen
 import { diagnose } from './diagnose.ts'
 import type { Fix, RootCause } from './diagnosis.ts'
 import { decodesCleanly } from './severe-problems.ts'
-import { formatEntry, type ReportedProblem, reportProblems } from './wording/format-entry.ts'
+import { formatEntry, type ReportedProblem, reportProblems } from './format-entry.ts'
 
 export interface Verdict extends Pick<LayoutVerdict, 'status' | 'violations'> {
   /** What brokers do with the request, if it is not valid and that is known. */
@@ -85,8 +85,8 @@ export async function judgeFrame(
   const mistake = entriesOf(assessment, 'cause').find(
     ({ code }) => status === 'malformed' || code === 'error-35-layout',
   )
-  const fix = mistake?.repairs.find((one) => !one.rewrite)?.fix
-  const rewrite = mistake?.repairs.find((one) => one.rewrite)?.rewrite
+  const fix = mistake?.fixes.find((one) => !one.rewrite)?.fix
+  const rewrite = mistake?.fixes.find((one) => one.rewrite)?.rewrite
   return {
     status,
     violations: entriesOf(assessment, 'rule').map(({ violation }) => violation),

@@ -71,7 +71,7 @@ export const CAPTURES = [
 ] as const
 
 function load(name: string): unknown[] {
-  const compressed = readFileSync(new URL(`${name}.jsonl.gz`, import.meta.url))
+  const compressed = readFileSync(`${import.meta.dirname}/${name}.jsonl.gz`)
   return gunzipSync(compressed)
     .toString('utf8')
     .trimEnd()

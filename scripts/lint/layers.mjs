@@ -77,9 +77,12 @@ const DIAGNOSE_LAYERS = [
   'identify',
   'root-cause.ts',
   'diagnose.ts',
+  'diagnostic.ts',
+  'wording',
   'assessment.ts',
   'assess-frame.ts',
-  'wording',
+  'lead.ts',
+  'format-entry.ts',
   'judge-frame.ts',
   'find',
 ]

@@ -3,6 +3,7 @@
  * is a property of the spec that it led to, so undo and storage keep both together.
  */
 import {
+  type DescribedDiagnosis,
   bareSpec,
   type Format,
   type FrameSpec,
@@ -16,7 +17,7 @@ import {
   UNRECOGNISED_FORMAT,
 } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
-import type { FoundFrame, WorkerDiagnosis } from '../../workers/paste-types.ts'
+import type { FoundFrame } from '../../workers/paste-types.ts'
 import { diagnoseInWorker } from '../../workers/run-job.ts'
 
 const CHOICE_KEYS = ['format', 'side', 'apiKey', 'version', 'headerVersion'] as const
@@ -101,7 +102,7 @@ async function search(
   bytes: Uint8Array,
   fixed: SpecChoices,
   { spec, isHinted }: FoundReading,
-): Promise<WorkerDiagnosis> {
+): Promise<DescribedDiagnosis> {
   // Aborting would end the worker, and a new one takes longer than the search.
   const diagnose = (choices: SpecChoices) => diagnoseInWorker(bytes, choices, new AbortController())
   const named =

@@ -8,7 +8,7 @@ import { keyLabel } from '../../ui/keys.ts'
 import { say } from '../../ui/messages.ts'
 import { usePageKeys } from '../../ui/use-page-keys.ts'
 import { viewStore } from '../../ui/view-store.ts'
-import type { FrameVerdict } from '../../viewer/diagnosis/verdict.ts'
+import type { Headline } from '../../viewer/diagnosis/verdict.ts'
 import './send.css'
 
 /** The elements in which Ctrl+Enter does not send. Forms and the paste box have their own use for the key. */
@@ -26,7 +26,7 @@ export const sendOrExplain = (onSend: () => void): void =>
 interface SendButtonProps {
   readonly request: ByteDocument
   readonly onSend: () => void
-  readonly verdict: FrameVerdict
+  readonly verdict: Headline
 }
 
 export function SendButton({ request, onSend, verdict }: SendButtonProps) {

@@ -1,20 +1,28 @@
 /** Decides whether a pasted frame is shown as it was meant, and finds the rows of its mistakes there. */
-import { hasSecrets, isMissingRow, type Layout, layoutAsMeant, listRepairs, spliced } from '../../../codec/index.ts'
-import type { Mistake } from '../../document/shown-bytes.ts'
+import {
+  type Diagnostic,
+  findPath,
+  hasSecrets,
+  isMissingRow,
+  type Layout,
+  layoutAsMeant,
+  listRepairs,
+  spliced,
+} from '../../../codec/index.ts'
 import { layoutOf, NO_FORMATS } from '../../document/source.ts'
-import { findPath } from '../../viewer/diagnosis/mistakes.ts'
 import type { MeantFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import type { JudgedState } from '../../viewer/diagnosis/assess-state.ts'
-import type { FrameVerdict } from '../../viewer/diagnosis/verdict.ts'
+import type { Headline } from '../../viewer/diagnosis/verdict.ts'
 
 /** Undefined unless the cause is certain, and its fix leaves no problem. */
 export function findMeant(
   { bytes, layout, opened }: JudgedState,
-  { explanation, mistakes }: FrameVerdict,
+  { fault, mistakes = fault?.parts }: Headline,
   secretsShown = false,
 ): MeantFrame | undefined {
   // A wrong checksum moves no field.
   if (layout.problems.length > 0 && layout.problems.every(({ code }) => code === 'crc-mismatch')) return undefined
+  const explanation = fault?.explanation
   const [repair] = explanation?.problems.length === 0 ? listRepairs(explanation) : []
   if (!repair || !mistakes || mistakes.some(({ hedge }) => hedge)) return undefined
   const { fix, spec } = repair
@@ -33,7 +41,7 @@ function isSameRow(written: Layout, meant: Layout, path: string): boolean {
 }
 
 /** The path of the leaf that has the bytes of a mistake, or that lacks them. */
-function findRow(meant: Layout, { path, range }: Mistake): string {
+function findRow(meant: Layout, { path, range }: Diagnostic): string {
   if (!range) return findPath(meant, path, 0)
   for (let row = 0; row < meant.rowCount && range.end === range.start; row++)
     if (isMissingRow(meant, row) && meant.start(row) === range.start) return meant.path(row)

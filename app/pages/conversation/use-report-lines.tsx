@@ -13,7 +13,7 @@ import {
 import { useDocument } from '../../document/shown-bytes.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
-import { describeGuess, type FrameVerdict, WELL_FORMED } from '../../viewer/diagnosis/verdict.ts'
+import { describeGuess, type Headline, WELL_FORMED } from '../../viewer/diagnosis/verdict.ts'
 import type { ReportOptions } from './frames-pane.tsx'
 import './paste/report-line.css'
 
@@ -41,9 +41,9 @@ function nameUnusual({ errors, underReplicated }: FrameReport): string | undefin
 }
 
 /** A warning keeps its verdict, and a note keeps its place. */
-function withReport({ verdict, shown, openVersions }: JudgedFrame, report: FrameReport, isBoth: boolean): FrameVerdict {
+function withReport({ verdict, shown, openVersions }: JudgedFrame, report: FrameReport, isBoth: boolean): Headline {
   if (verdict.level !== 'ok') return verdict
-  const calm: FrameVerdict = { ...verdict, isCalm: true, ...(verdict === WELL_FORMED && { title: 'Well-formed.' }) }
+  const calm: Headline = { ...verdict, isCalm: true, ...(verdict === WELL_FORMED && { title: 'Well-formed.' }) }
   // The page's heading names the guess, and the report needs the room.
   const isGuessNote = verdict.note === describeGuess(shown.document.store.getState().spec, openVersions)
   const isCrowded = report.errors.length > 0 && report.underReplicated.length > 0

@@ -133,7 +133,7 @@ function describeDifference(exercise: Exercise, frame: Uint8Array): string {
 
 async function checkFrame({ values = {} }: Exercise, diagnosis: Diagnosis): Promise<SolutionMistake | undefined> {
   const { layout } = diagnosis
-  const faults = listFaults(diagnosis)
+  const faults = listFaults(layout)
   // In a well-framed request for another API, what its body lacks is beside the point.
   const wantedKey = values['header.apiKey']
   if (

@@ -1,16 +1,17 @@
 /** Explains a wrong solution in three steps: the cause, the location and the fix. Only the fix may give bytes away. */
 import {
-  explanationTitle,
-  formatProblem,
-  formatRootCause,
+  assess,
+  assessFrame,
+  entriesOf,
+  type Entry,
   hexDigits,
-  isBroken,
+  joinAdvice,
+  rankEntries,
   type Diagnosis,
   type Layout,
-  type Problem,
   type ProblemCode,
 } from '../../../codec/index.ts'
-import { hedgeCause } from '../../text/hedged-cause.ts'
+import { titleOfCause } from '../../text/hedged-cause.ts'
 import { withFieldNames } from '../../text/row-labels.ts'
 
 export interface SolutionMistake {
@@ -24,7 +25,7 @@ export interface SolutionMistake {
  * Causes that give nothing away. The codec's own messages name the location and often the right value, so they are the
  * fix.
  */
-const CAUSES: Partial<Record<ProblemCode, string>> = {
+const CAUSES: Partial<Record<ProblemCode | (string & {}), string>> = {
   truncated: 'The bytes end before the last field does.',
   'length-exceeds': 'A length is larger than the bytes that are left.',
   'count-exceeds': 'An array declares more elements than the bytes can hold.',
@@ -58,37 +59,39 @@ export const describeField = (layout: Layout, path: string): string =>
     ? withFieldNames(`Look at ${path}.`, layout)
     : describeLocation(path, layout.start(layout.row(path)), layout)
 
-/** The problems that fail a solution. A varint with more bytes than it needs is legal. */
-export const listFaults = ({ problems }: Pick<Layout, 'problems'>): Problem[] =>
-  problems.filter(({ severity, code }) => isBroken(severity) || (severity === 'warning' && code !== 'long-varint'))
+/** The problems that fail a solution, the worst first. A varint with more bytes than it needs is legal. */
+export const listFaults = (layout: Layout): Entry[] =>
+  rankEntries(assess({ layout })).filter(
+    ({ kind, severity, code }) => kind === 'problem' && severity !== 'info' && code !== 'long-varint',
+  )
 
-export function explainProblem(problem: Problem, layout: Layout): SolutionMistake {
-  return {
-    cause: CAUSES[problem.code] ?? 'A field is not encoded as Kafka expects.',
-    location: describeLocation(problem.path, problem.start, layout),
-    fix: withFieldNames(formatProblem(problem), layout),
-  }
-}
+const describeCode = (code: string): string => CAUSES[code] ?? 'A field is not encoded as Kafka expects.'
+
+export const explainProblem = ({ code, path, start, text }: Entry, layout: Layout): SolutionMistake => ({
+  cause: describeCode(code),
+  location: describeLocation(path, start, layout),
+  fix: withFieldNames(text, layout),
+})
 
 /** Turns a diagnosis into a mistake. `problem` is its first problem that fails the solution. */
-export function explainDiagnosis(
-  { layout, spec, rootCause, explanations: [best] }: Diagnosis,
-  problem: Problem,
-): SolutionMistake {
-  if (!rootCause) return explainProblem(problem, layout)
-  const location = describeLocation(rootCause.path, rootCause.offset, layout)
-  // The cause states the doubt, so the fix does not repeat it.
-  const fix = withFieldNames(formatRootCause(rootCause, best && { ...best, doubt: undefined }), layout)
-  if (rootCause.code === 'foreign') return { cause: fix }
-  if (best?.code !== rootCause.code) return { ...explainProblem(rootCause.problem ?? problem, layout), location, fix }
+export function explainDiagnosis(diagnosis: Diagnosis, problem: Entry): SolutionMistake {
+  const { layout, spec } = diagnosis
+  const [entry] = entriesOf(assessFrame(diagnosis), 'cause')
+  if (!entry) return explainProblem(problem, layout)
+  const { cause, explanation, title, parts = [entry] } = entry
+  const location = describeLocation(entry.path, entry.start, layout)
+  // The cause states the doubt, and the parts do not repeat it.
+  const fix = withFieldNames(parts.map(joinAdvice).join(' ').trimEnd(), layout)
+  if (entry.code === 'foreign') return { cause: fix }
+  if (!explanation) return { cause: describeCode((cause.problem ?? problem).code), location, fix }
   // The usual advice, to decode the bytes as something else, is no option here.
-  if (best.code === 'other-version') {
+  if (explanation.code === 'other-version') {
     const wanted = spec.side === 'response' ? 'the response must be' : 'the header says'
     return {
       ...explainProblem(problem, layout),
-      cause: `These bytes fit v${best.version!}, but ${wanted} v${spec.version!}.`,
+      cause: `These bytes fit v${explanation.version!}, but ${wanted} v${spec.version!}.`,
     }
   }
-  if (best.asIs && best.code.startsWith('other-')) return explainProblem(problem, layout)
-  return { cause: `${hedgeCause(best.doubt ? 'Possible' : 'Likely', explanationTitle(best))}.`, location, fix }
+  if (explanation.asIs && explanation.code.startsWith('other-')) return explainProblem(problem, layout)
+  return { cause: `${titleOfCause({ title, hedge: explanation.doubt ? 'Possible' : 'Likely' })}.`, location, fix }
 }

@@ -1,14 +1,19 @@
 /** The codec's assessment of a document, from the evidence that the page has so far. */
-import { assess, type Assessment, type Layout, type ResponseMismatch } from '../../../codec/index.ts'
+import {
+  assess,
+  type Assessment,
+  type DescribedDiagnosis,
+  type Layout,
+  type ResponseMismatch,
+} from '../../../codec/index.ts'
 import type { DocumentState } from '../../document/byte-document.ts'
 import { listLayouts } from '../../document/schema-store.ts'
-import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
 
 export type JudgedState = Pick<DocumentState, 'bytes' | 'spec' | 'layout' | 'opened' | 'newElement'>
 
 interface Gathered {
   /** Null until the worker has responded. */
-  readonly diagnosis?: WorkerDiagnosis | null
+  readonly diagnosis?: DescribedDiagnosis | null
   /** Whether the spec is only a guess, because the bytes do not identify themselves. */
   readonly isGuess?: boolean | undefined
   readonly brokenRules?: readonly ResponseMismatch[] | undefined

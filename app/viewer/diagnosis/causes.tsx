@@ -1,12 +1,13 @@
 /** The causes of a malformed frame, each with its part of the fix. Selecting one selects its bytes. */
+import type { Diagnostic } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
-import type { Mistake, ShownBytes } from '../../document/shown-bytes.ts'
+import type { ShownBytes } from '../../document/shown-bytes.ts'
+import { titleOfCause } from '../../text/hedged-cause.ts'
 import { KipText } from '../../text/kip-text.tsx'
 import { Icon } from '../../ui/icons.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
-import { titleOfCause } from './mistakes.ts'
 
-export function Causes({ shown, mistakes }: { readonly shown: ShownBytes; readonly mistakes: readonly Mistake[] }) {
+export function Causes({ shown, mistakes }: { readonly shown: ShownBytes; readonly mistakes: readonly Diagnostic[] }) {
   const { document } = shown
   return (
     <ol className="causes">

@@ -3,8 +3,11 @@ import type { SyntheticEvent } from 'react'
 import { withFieldNames } from '../../text/row-labels.ts'
 import {
   bareSpec,
+  type DescribedDiagnosis,
+  type Diagnostic,
   type Explanation,
   explanationTitle,
+  findPath,
   findSameRewrite,
   findStop,
   formatExplanation,
@@ -19,18 +22,16 @@ import {
   specLabel,
 } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { type Mistake, useDocument } from '../../document/shown-bytes.ts'
+import { useDocument } from '../../document/shown-bytes.ts'
 import { KipText } from '../../text/kip-text.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
 import { useFocusAfter } from '../../ui/use-focus-after.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
-import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
-import { afterRepair, type FrameVerdict, needsCard, type NextStep } from './verdict.ts'
+import { afterRepair, type Headline, needsCard, type NextStep } from './verdict.ts'
 import { Causes } from './causes.tsx'
 import { FixPreview, offsetText } from './fix-preview.tsx'
 import { nameDecoding } from './name-decoding.ts'
-import { findPath } from './mistakes.ts'
 import { type FrameRemark, listOtherExplanations, listRemarks } from './remarks.ts'
 import { type JudgedFrame, nameReader } from './use-verdicts.ts'
 import { applyFix } from './verdict-slot.tsx'
@@ -109,7 +110,7 @@ function RewriteOffer({
 
 /** The second repair of the verdict's own explanation. The first is Apply fix. */
 function TakenRewrite({ frame, onStep }: Pick<ExplanationItemProps, 'onStep'> & { readonly frame: JudgedFrame }) {
-  const { explanation } = frame.verdict
+  const explanation = frame.verdict.fault?.explanation
   const layout = useDocument(frame.shown.document, (state) => state.layout)
   const [, second] = explanation ? listRepairs(explanation) : []
   return second && <RewriteOffer repair={second} layout={layout} onStep={onStep} />
@@ -123,10 +124,10 @@ function revealIfOpen({ currentTarget }: SyntheticEvent<HTMLDetailsElement>): vo
 const MAX_REMARKS = 30
 
 /** A warning in the form of a cause. The text of a broken rule begins with the title. */
-const asCause = ({ title, fault }: FrameVerdict): Mistake => ({
-  title: title.replace(/\.$/, ''),
-  text: fault?.cause.replace(title, '') ?? '',
-  remedy: fault?.fix,
+const asCause = ({ title, fault }: Headline): Diagnostic => ({
+  title,
+  text: fault?.text.replace(title, '') ?? '',
+  remedy: fault?.remedy,
   path: fault?.path ?? '',
 })
 
@@ -171,7 +172,7 @@ export function DiagnosisPanel({ frame }: { readonly frame: JudgedFrame }) {
 
 /** What the verdict's own explanation offers besides Apply fix: the rest of its changes, and reading the bytes as they are. */
 function TakenExplanation({ frame, onStep }: Pick<ExplanationItemProps, 'onStep'> & { readonly frame: JudgedFrame }) {
-  const { explanation } = frame.verdict
+  const explanation = frame.verdict.fault?.explanation
   const { layout, spec } = useDocument(frame.shown.document, (state) => state)
   if (!explanation) return null
   const [repair] = listRepairs(explanation)
@@ -275,7 +276,7 @@ function Progress({
   diagnosis: { breaksAt, severity, foreign },
   layout,
 }: {
-  diagnosis: WorkerDiagnosis
+  diagnosis: DescribedDiagnosis
   layout: Layout
 }) {
   const total = formatNumber(layout.bytes.length)

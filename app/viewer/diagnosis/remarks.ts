@@ -2,8 +2,6 @@
 import {
   type Entry,
   type Explanation,
-  formatProblem,
-  formatRemark,
   listRepairs,
   type OfferedRepair,
   rankEntries,
@@ -13,7 +11,7 @@ import {
 import { withFieldNames } from '../../text/row-labels.ts'
 import { assessState, type JudgedState } from './assess-state.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
-import { afterRepair, describeViolation } from './verdict.ts'
+import { afterRepair } from './verdict.ts'
 
 export interface FrameRemark {
   readonly text: string
@@ -26,19 +24,15 @@ export interface FrameRemark {
 export function listRemarks(frame: JudgedFrame, state: JudgedState): FrameRemark[] {
   if (state.spec.format === UNRECOGNISED_FORMAT) return []
   const { title, note, fault, mistakes = [] } = frame.verdict
-  const told = [title, note, fault?.cause, ...mistakes.map(({ text }) => text)].join(' ')
+  const told = [title, note, fault?.text, ...mistakes.map(({ text }) => text)].join(' ')
   const describeUntold = (entry: Entry): string | undefined => {
     if (entry.kind === 'cause' || (entry.kind === 'problem' && entry.isInCause)) return undefined
-    if (entry.kind === 'mismatch')
-      return frame.mismatches ? undefined : `${entry.mismatch.title} ${entry.mismatch.rule}`
+    if (entry.kind === 'mismatch') return frame.mismatches ? undefined : entry.text
     if (entry.kind === 'rule') {
-      const isVerdict = entry.violation.rule === title && (!fault || entry.path === fault.path)
-      return isVerdict ? undefined : describeViolation(entry.violation)
+      const isVerdict = entry.title === title && (!fault || entry.path === fault.path)
+      return isVerdict ? undefined : entry.text
     }
-    const text = withFieldNames(
-      entry.kind === 'problem' ? formatProblem(entry.problem) : formatRemark(entry.remark),
-      state.layout,
-    )
+    const text = withFieldNames(entry.text, state.layout)
     return told.includes(text) ? undefined : text
   }
   const remarks = rankEntries(assessState(state, frame)).flatMap((entry): FrameRemark | [] => {
@@ -51,9 +45,9 @@ export function listRemarks(frame: JudgedFrame, state: JudgedState): FrameRemark
 
 /** The explanations that the verdict has not taken. */
 export function listOtherExplanations({ verdict, diagnosis }: JudgedFrame, { bytes }: JudgedState): Explanation[] {
-  const { fix, explanation: taken } = verdict
+  const { fix, fault } = verdict
   const isTaken = (repair: OfferedRepair): boolean =>
     fix !== undefined && 'bytes' in fix && sameBytes(afterRepair(bytes, repair).bytes, fix.bytes)
   const hasSameFix = (one: Explanation): boolean => listRepairs(one).length > 0 && listRepairs(one).every(isTaken)
-  return diagnosis?.explanations.filter((one) => one !== taken && !hasSameFix(one)) ?? []
+  return diagnosis?.explanations.filter((one) => one !== fault?.explanation && !hasSameFix(one)) ?? []
 }

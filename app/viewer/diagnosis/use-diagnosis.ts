@@ -1,9 +1,9 @@
 /** The worker's diagnosis of a pane's frame, with what its request adds. */
 import { useEffect, useMemo, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import { ALL_ROWS, type FrameSpec, isBroken } from '../../../codec/index.ts'
+import { ALL_ROWS, type DescribedDiagnosis, type FrameSpec, isBroken } from '../../../codec/index.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
-import type { DiagnosisContext, WorkerDiagnosis } from '../../workers/paste-types.ts'
+import type { DiagnosisContext } from '../../workers/paste-types.ts'
 import { diagnoseInWorker } from '../../workers/run-job.ts'
 import { Stopped } from '../../workers/worker-client.ts'
 import type { PaneFrame } from './use-verdicts.ts'
@@ -11,7 +11,7 @@ import type { JudgedState } from './assess-state.ts'
 
 export interface DiagnosisState {
   /** Null until the worker has responded. */
-  readonly diagnosis: WorkerDiagnosis | null
+  readonly diagnosis: DescribedDiagnosis | null
   /** Why the diagnosis failed. */
   readonly failure: string | null
 }
@@ -24,11 +24,19 @@ interface FinishedDiagnosis extends DiagnosisState {
 
 const NO_DIAGNOSIS: DiagnosisState = { diagnosis: null, failure: null }
 
+/** The rows of a list share one worker, which is not stopped for a row that scrolls away. */
+let queue = Promise.resolve()
+
 /**
  * Diagnoses `bytes` in the worker, decoded with `spec`; pass null to skip it. A running diagnosis is aborted when they
  * change, so an unchanged `spec` or `context` has to be the same object.
  */
-export function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, context: DiagnosisContext): DiagnosisState {
+export function useDiagnosis(
+  bytes: Uint8Array | null,
+  spec: FrameSpec,
+  context: DiagnosisContext,
+  { waitsItsTurn = false } = {},
+): DiagnosisState {
   const [known, setKnown] = useState<FinishedDiagnosis | null>(null)
   useEffect(() => {
     if (bytes === null) return
@@ -36,26 +44,33 @@ export function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, context:
     const report = (state: DiagnosisState): void => {
       if (!stop.signal.aborted) setKnown({ ...state, bytes, spec, request: context.request })
     }
-    const request = (): void =>
-      void diagnoseInWorker(bytes, spec, stop, context).then(
+    const request = (): Promise<void> =>
+      diagnoseInWorker(bytes, spec, waitsItsTurn ? new AbortController() : stop, context).then(
         (diagnosis) => report({ diagnosis, failure: null }),
         (error: unknown) => {
           if (!(error instanceof Stopped)) report({ diagnosis: null, failure: String(error) })
         },
       )
     // Wait until the page has drawn the bytes, because sending them to the worker copies them.
-    const timer = setTimeout(request)
+    const timer = setTimeout(() => {
+      if (waitsItsTurn) queue = queue.then(() => (stop.signal.aborted ? undefined : request()))
+      else void request()
+    })
     return () => {
       clearTimeout(timer)
       stop.abort()
     }
-  }, [bytes, spec, context])
+  }, [bytes, spec, context, waitsItsTurn])
   const isCurrent = known?.bytes === bytes && known.spec === spec && known.request === context.request
   return isCurrent ? known : NO_DIAGNOSIS
 }
 
+interface DiagnosedFrame extends Pick<PaneFrame, 'partner' | 'getCheck' | 'expectedCorrelationId'> {
+  readonly shown: Pick<PaneFrame['shown'], 'document'>
+}
+
 /** It follows the edits of the request. `state` is null while the frame needs no diagnosis. */
-export function useDiagnosisContext(frame: PaneFrame, state: JudgedState | null): DiagnosisContext {
+export function useDiagnosisContext(frame: DiagnosedFrame, state: JudgedState | null): DiagnosisContext {
   const { shown, partner, getCheck } = frame
   const other = partner ?? shown.document
   const expectedCorrelationId = useDocument(other, ({ layout }) => {

@@ -2,10 +2,11 @@
 import { type ReactNode, useMemo, useRef, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { ByteDocument } from '../../document/byte-document.ts'
-import { type Mistake, type ShownBytes, useDocument } from '../../document/shown-bytes.ts'
+import { type ShownBytes, useDocument } from '../../document/shown-bytes.ts'
 import type { DocumentSource } from '../../document/source.ts'
 import { repairedBytes, typedBytes } from '../grid/byte-writer.ts'
 import {
+  type Diagnostic,
   formatQuantity,
   isNested,
   isRefusalInLaterLayout,
@@ -14,10 +15,9 @@ import {
   UNRECOGNISED_FORMAT,
 } from '../../../codec/index.ts'
 import { assessState, type JudgedState } from './assess-state.ts'
-import { listMistakes } from './mistakes.ts'
 import { type DiagnosisState, useDiagnosis, useDiagnosisContext } from './use-diagnosis.ts'
 import { useMismatches } from './use-mismatches.ts'
-import { describeGuess, findValueWarning, judge, type NextStep, type FrameVerdict, WELL_FORMED } from './verdict.ts'
+import { describeGuess, findValueWarning, judge, type NextStep, type Headline, WELL_FORMED } from './verdict.ts'
 
 export type ResponseCheck = 'request' | 'itself' | 'none'
 
@@ -54,7 +54,7 @@ export interface PaneFrame {
   /** Set if the bytes are a guess at what a text holds: the sentence that follows each cause. */
   readonly caveat?: string | undefined
   /** Lays the frame out as it was meant, if its page shows that. */
-  readonly findMeant?: ((state: JudgedState, verdict: FrameVerdict) => MeantFrame | undefined) | undefined
+  readonly findMeant?: ((state: JudgedState, verdict: Headline) => MeantFrame | undefined) | undefined
   /** Shown in place of the tree, for bytes that are not recognised. */
   readonly question?: ReactNode
   /** Other ways to decode the bytes. */
@@ -73,7 +73,7 @@ export interface PaneFrame {
 export type MeantFrame = Required<Pick<ShownBytes, 'meant' | 'mistakes'>>
 
 export interface JudgedFrame extends PaneFrame, DiagnosisState {
-  readonly verdict: FrameVerdict
+  readonly verdict: Headline
   /** What the frame reports. It follows the verdict, but outside its live region, since each keystroke can change it. */
   readonly report?: ReactNode
   /** All rules that a response breaks. */
@@ -102,9 +102,9 @@ export function useVerdicts([first, second]: readonly PaneFrame[]): readonly Jud
  * Returns a store selector for the broker rules' verdict. An equal verdict is the same object, so typing causes no
  * render.
  */
-function useRuleVerdict(isUsed: boolean): (state: JudgedState) => FrameVerdict {
+function useRuleVerdict(isUsed: boolean): (state: JudgedState) => Headline {
   const last = useRef(WELL_FORMED)
-  const describe = ({ title, note, fault }: FrameVerdict): string => [title, note, fault?.path, fault?.fix].join('\n')
+  const describe = ({ title, note, fault }: Headline): string => [title, note, fault?.path, fault?.remedy].join('\n')
   return (state) => {
     const next =
       isUsed && assessState(state).entries.some(({ kind }) => kind === 'rule')
@@ -115,7 +115,7 @@ function useRuleVerdict(isUsed: boolean): (state: JudgedState) => FrameVerdict {
   }
 }
 
-const STALE: FrameVerdict = {
+const STALE: Headline = {
   level: 'ok',
   isCalm: true,
   title: 'Out of date.',
@@ -123,7 +123,7 @@ const STALE: FrameVerdict = {
   note: 'These bytes are from before your last change to the text.',
 }
 
-const NOT_RECOGNISED: FrameVerdict = {
+const NOT_RECOGNISED: Headline = {
   level: 'ok',
   isCalm: true,
   title: 'Not recognised.',
@@ -138,19 +138,19 @@ const NO_FRAME = {
 }
 
 /** Until the cause is known, nothing is blamed: the first error is seldom the mistake. */
-export const SEARCHING: FrameVerdict = { level: 'error', title: 'Malformed.', note: 'Looking for the cause…' }
+export const SEARCHING: Headline = { level: 'error', title: 'Malformed.', note: 'Looking for the cause…' }
 
 /** For a frame whose page gives the verdict itself, as an exercise does after Check. It is never shown. */
-export const WITHHELD: FrameVerdict = { level: 'ok', title: '' }
+export const WITHHELD: Headline = { level: 'ok', title: '' }
 
-const asGuess = (mistake: Mistake): Mistake => ({ ...mistake, hedge: mistake.hedge ?? 'Likely' })
+const asGuess = (mistake: Diagnostic): Diagnostic => ({ ...mistake, hedge: mistake.hedge ?? 'Likely' })
 
-function withCaveat(verdict: FrameVerdict, caveat: string | undefined): FrameVerdict {
+function withCaveat(verdict: Headline, caveat: string | undefined): Headline {
   const { fault, mistakes } = verdict
   if (!fault || caveat === undefined) return verdict
   return {
     ...verdict,
-    fault: { ...fault, cause: `${fault.cause} ${caveat}`, isUnsure: true },
+    fault: { ...asGuess(fault), text: `${fault.text} ${caveat}` },
     mistakes: mistakes?.map((one) => ({
       ...asGuess(one),
       text: one === mistakes.at(-1) ? `${one.text} ${caveat}` : one.text,
@@ -159,13 +159,11 @@ function withCaveat(verdict: FrameVerdict, caveat: string | undefined): FrameVer
 }
 
 /** Moves the cause of a malformed frame from the verdict's title to its mistakes, so that it is said once. */
-function withMistakes(verdict: FrameVerdict, isGuess: boolean): FrameVerdict {
-  const { level, title, fault, fix } = verdict
+function withMistakes(verdict: Headline, isGuess: boolean): Headline {
+  const { level, fault, fix } = verdict
   if (level !== 'error' || !fault) return verdict
-  const explained = verdict.mistakes?.map((one) => (isGuess ? asGuess(one) : one))
-  const mistakes = explained ?? [
-    { title: title.replace(/\.$/, ''), text: fault.cause, remedy: fault.fix, path: fault.path },
-  ]
+  const explained = fault.parts?.map((one) => (isGuess ? asGuess(one) : one))
+  const mistakes = explained ?? [{ ...fault, range: undefined }]
   const isCounted = fix !== undefined && explained?.every(({ hedge }) => !hedge)
   return {
     ...verdict,
@@ -175,15 +173,9 @@ function withMistakes(verdict: FrameVerdict, isGuess: boolean): FrameVerdict {
 }
 
 /** A mistake inside a nested format is only a warning, but is told and marked like one of the frame. Undefined without one. */
-function withNestedMistakes(
-  verdict: FrameVerdict,
-  { layout }: JudgedState,
-  diagnosis: DiagnosisState['diagnosis'],
-  isGuess: boolean,
-): FrameVerdict | undefined {
-  const { level, explanation } = verdict
-  if (level !== 'warning' || !explanation || !isNested(explanation) || !diagnosis?.causes) return undefined
-  const mistakes = listMistakes(layout, diagnosis.causes, explanation.doubt !== undefined)
+function withNestedMistakes(verdict: Headline, isGuess: boolean): Headline | undefined {
+  const { explanation, parts: mistakes } = verdict.fault ?? {}
+  if (verdict.level !== 'warning' || !explanation || !isNested(explanation) || !mistakes) return undefined
   const title = `Malformed ${explanation.facts.within}.`
   return {
     ...verdict,
@@ -197,18 +189,18 @@ const isOnlyTruncated = ({ layout: { problems } }: JudgedState): boolean =>
   problems.some(({ severity }) => severity === 'incomplete') && problems.every(({ severity }) => severity !== 'error')
 
 /** Bytes that only the text lacks are no mistake in the frame. */
-function judgeTruncated({ spec }: JudgedState, isGuess: boolean): FrameVerdict {
+function judgeTruncated({ spec }: JudgedState, isGuess: boolean): Headline {
   const note = `The text omits the rest of the frame.${isGuess ? ` ${describeGuess(spec)}` : ''}`
   return { level: 'ok', isCalm: true, title: 'Truncated.', shortTitle: 'Truncated', note }
 }
 
-function judgeForeign(sentence: string): FrameVerdict {
-  const mistake: Mistake = {
-    title: 'Another protocol',
+function judgeForeign(sentence: string): Headline {
+  const mistake: Diagnostic = {
+    title: 'Another protocol.',
     text: sentence.replace('This is not Kafka: it', 'It'),
     path: '',
   }
-  return { level: 'error', title: 'This is not Kafka.', fault: { path: '', cause: sentence }, mistakes: [mistake] }
+  return { level: 'error', title: 'This is not Kafka.', fault: { ...mistake, text: sentence }, mistakes: [mistake] }
 }
 
 /** Whether more is wrong than a broken rule, which needs no diagnosis. */
@@ -235,20 +227,20 @@ function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
   const context = useDiagnosisContext(frame, state)
   const { diagnosis, failure } = useDiagnosis(bytes, state?.spec ?? document.original.spec, context)
   const isPending = bytes !== null && diagnosis === null && failure === null
-  const verdict = useMemo((): FrameVerdict => {
+  const verdict = useMemo((): Headline => {
     if (isStale) return STALE
     if (foreign !== undefined) return withCaveat(judgeForeign(foreign), caveat)
     if (diagnoses === 'never') return WITHHELD
     if (!state) return withCaveat(ofRules, caveat)
     if (state.spec.format === UNRECOGNISED_FORMAT) return NOT_RECOGNISED
     const typing = { repaired: repairedBytes.get(state.bytes), typed: typedBytes.get(state.bytes) }
-    const found = judge(state, { diagnosis, isGuess, openVersions, ...typing })
+    const found = judge(state, { diagnosis, isGuess, openVersions, isFound: diagnoses === 'always', ...typing })
     const isAsPasted = state.bytes === document.original.bytes
     if (lacksEnd && isAsPasted && isOnlyTruncated(state)) return judgeTruncated(state, isGuess === true)
     if (isPending && found.level === 'error' && !found.fix) return SEARCHING
     const isUnsure = isGuess === true || caveat !== undefined
     // While a value is typed, its warnings come and go, and causes above the tree would move it.
-    const told = (isAsPasted && withNestedMistakes(found, state, diagnosis, isUnsure)) || withMistakes(found, isUnsure)
+    const told = (isAsPasted && withNestedMistakes(found, isUnsure)) || withMistakes(found, isUnsure)
     const isNoFrame = startsNoFrame === true && isAsPasted && !told.fix
     return withCaveat(isNoFrame ? { ...told, ...NO_FRAME } : told, caveat)
   }, [

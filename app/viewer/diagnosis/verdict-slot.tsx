@@ -3,15 +3,15 @@ import { useRef } from 'react'
 import { specLabel } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
+import { titleOfCause } from '../../text/hedged-cause.ts'
 import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
 import { say, sayUndoable } from '../../ui/messages.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { MismatchButton } from './mismatch-slots.ts'
-import { titleOfCause } from './mistakes.ts'
 import { type JudgedFrame, WITHHELD } from './use-verdicts.ts'
-import type { FrameVerdict } from './verdict.ts'
+import type { Headline } from './verdict.ts'
 import './verdict-slot.css'
 
 /** Shown instead of the sentence when the slot is too narrow for it. */
@@ -20,7 +20,7 @@ const SHORT_TITLES = { ok: 'Well-formed', warning: 'Warning', error: 'Malformed'
 /** Applies a fix, or decodes the frame in another way, as one step of undo, and marks what it changed. */
 export function applyFix(
   { shown: { document, fault }, onStep, keepsSpec }: JudgedFrame,
-  fix: NonNullable<FrameVerdict['fix']>,
+  fix: NonNullable<Headline['fix']>,
 ): void {
   const before = document.store.getState()
   if (before.lockReason) return say(before.lockReason)
@@ -54,8 +54,8 @@ async function sayFixed(document: ByteDocument): Promise<void> {
 }
 
 /** Tab reaches Apply fix before the diagnosis, so the button says what it fixes. */
-const describeFix = ({ mistakes, fault }: FrameVerdict): string | undefined =>
-  mistakes?.map((one) => `${titleOfCause(one)}.`).join(' ') ?? fault?.fix
+const describeFix = ({ mistakes, fault }: Headline): string | undefined =>
+  mistakes?.map((one) => `${titleOfCause(one)}.`).join(' ') ?? fault?.remedy
 
 /** What stands before a title that must name its frame, and the title. `Malformed` has a colon of its own. */
 function withSubject(name: string, title: string): [lead: string, title: string] {
@@ -90,7 +90,7 @@ export function VerdictSlot({ frame, namesFrame, mismatched }: VerdictSlotProps)
   return (
     <div className="verdict" role="group" aria-label="Verdict" aria-busy={isPending} data-level={level}>
       <Icon name={verdict.isCalm ? 'info' : level} />
-      <p ref={sentence} role="status" tabIndex={-1} title={verdict.mistakes ? note : (verdict.fault?.cause ?? note)}>
+      <p ref={sentence} role="status" tabIndex={-1} title={verdict.mistakes ? note : (verdict.fault?.text ?? note)}>
         <Phrase>{lead}</Phrase>
         {warning ? (
           <button

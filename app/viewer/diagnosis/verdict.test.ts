@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
-import { decodeFrame, hexDecode } from '../../../codec/index.ts'
-import { describeBriefly } from './titles.ts'
+import { assess, decodeFrame, hexDecode } from '../../../codec/index.ts'
 import { describeGuess } from './verdict.ts'
 
 test.each([
@@ -10,7 +9,7 @@ test.each([
   const rest = `00030001000000010000${start}61`
   const size = (rest.length / 2).toString(16).padStart(8, '0')
   const layout = decodeFrame(hexDecode(size + rest)!, { side: 'request' })
-  expect(describeBriefly(layout, layout.problems[0]!)).toBe(title)
+  expect(assess({ layout }).entries[0]!.title).toBe(title)
 })
 
 test.each([
@@ -20,7 +19,7 @@ test.each([
 ])('the title for a null array names it: %s', (api, start, title) => {
   const rest = hexDecode(`${api} 00000001 0000 ${start}`.replaceAll(' ', ''))!
   const layout = decodeFrame(Uint8Array.of(0, 0, 0, rest.length, ...rest), { side: 'request' })
-  expect(describeBriefly(layout, layout.problems[0]!)).toBe(title)
+  expect(assess({ layout }).entries[0]!.title).toBe(title)
 })
 
 test.each([

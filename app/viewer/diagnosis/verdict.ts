@@ -1,46 +1,38 @@
-/** The verdict on a frame: what the pane's bar says about it, what the inspector adds, and what Apply fix does. */
-import { withFieldNames } from '../../text/row-labels.ts'
+/** Words the first entry of a frame's assessment for the pane's bar. The codec has decided which entry that is. */
 import {
+  type Assessment,
   bareSpec,
   decodeFrame,
+  type DescribedDiagnosis,
+  type Diagnostic,
+  type Edit,
   entriesOf,
-  formatProblem,
+  type Entry,
+  findLead,
   formatReaction,
-  formatRemark,
-  formatViolationFix,
   formatViolationReaction,
+  type FrameSpec,
   getApi,
   hasSecrets,
+  isAboutRelease,
   isBroken,
-  isValueProblem,
   judgeLayout,
   labelValue,
+  type Layout,
+  type OfferedRepair,
   rankEntries,
   sameBytes,
   smallestFrame,
   specLabel,
+  type Splice,
   spliced,
   structureName,
-  VERSION_CODES,
-  type CauseEntry,
-  type Edit,
-  type Entry,
-  type Explanation,
-  type FrameSpec,
-  type Layout,
-  type OfferedRepair,
-  type Problem,
-  type Range,
-  type Remark,
-  type Splice,
   type Violation,
 } from '../../../codec/index.ts'
 import { listLayouts } from '../../document/schema-store.ts'
-import type { Fault, Mistake } from '../../document/shown-bytes.ts'
-import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
+import { withFieldNames, withRowLabels } from '../../text/row-labels.ts'
 import { assessState, type JudgedState } from './assess-state.ts'
-import { describeBriefly, describeRemarkBriefly, describeValueWarning } from './titles.ts'
-import { blameTruncation, blameTyping, findPath, isTruncated, listMistakes, type Typed } from './mistakes.ts'
+import { blameTyping, FIX_LENGTHS, type Typed } from './typed-mistake.ts'
 
 /** The bytes and spec that result from following an explanation or its fix. */
 export interface NextStep {
@@ -50,7 +42,8 @@ export interface NextStep {
   readonly splices?: readonly Splice[] | undefined
 }
 
-export interface FrameVerdict {
+/** What the pane's bar shows. */
+export interface Headline {
   readonly level: 'ok' | 'warning' | 'error'
   /** Brokers would not accept the frame, but the user made no mistake. The level is `ok`. */
   readonly isCalm?: true
@@ -64,18 +57,17 @@ export interface FrameVerdict {
   readonly note?: string | undefined
   /** Whether its text says which of two frames it is about. */
   readonly namesSide?: true
-  readonly fault?: Fault | undefined
-  /** The causes of a malformed frame. */
-  readonly mistakes?: readonly Mistake[] | undefined
-  /** The explanation that they and the fix come from. */
-  readonly explanation?: Explanation | undefined
+  /** The entry that it tells. */
+  readonly fault?: Diagnostic | undefined
+  /** Set if that entry, or its parts, are told above the tree. */
+  readonly mistakes?: readonly Diagnostic[] | undefined
   /** What Apply fix does: replace the bytes and their spec, or make these edits. */
   readonly fix?: NextStep | readonly Edit[] | undefined
 }
 
 export interface Evidence {
   /** Null until the worker has responded. */
-  readonly diagnosis: WorkerDiagnosis | null
+  readonly diagnosis: DescribedDiagnosis | null
   /** Set if the user typed over lengths or checksums: the same bytes with the correct ones. */
   readonly repaired?: Uint8Array | undefined
   /** Set if the bytes result from typing in the grid. */
@@ -84,14 +76,16 @@ export interface Evidence {
   readonly isGuess?: boolean | undefined
   /** Set if the guess is only between these versions. */
   readonly openVersions?: string | undefined
+  /** Whether the frame was found in an input, and so did not begin as a sample. */
+  readonly isFound?: boolean | undefined
 }
 
-export const WELL_FORMED: FrameVerdict = { level: 'ok', title: 'Well-formed' }
+export const WELL_FORMED: Headline = { level: 'ok', title: 'Well-formed' }
 
 /** The first warning about a record key or value that is shown on its own, outside a frame. */
-export const findValueWarning = ({ layout }: JudgedState): Problem | undefined =>
-  layout.subject.kind === 'value'
-    ? layout.problems.find((problem) => problem.severity === 'warning' && isValueProblem(problem))
+export const findValueWarning = (state: JudgedState): Entry | undefined =>
+  state.layout.subject.kind === 'value'
+    ? entriesOf(assessState(state), 'problem').find(({ severity, isOfValue }) => severity === 'warning' && isOfValue)
     : undefined
 
 export const afterRepair = (bytes: Uint8Array, { fix, spec }: OfferedRepair): NextStep => ({
@@ -101,57 +95,111 @@ export const afterRepair = (bytes: Uint8Array, { fix, spec }: OfferedRepair): Ne
 })
 
 /** Whether the verdict warns or offers a fix, for which a phone's bar has no room. */
-export const needsCard = ({ level, fix }: FrameVerdict): boolean => level !== 'ok' || fix !== undefined
+export const needsCard = ({ level, fix }: Headline): boolean => level !== 'ok' || fix !== undefined
 
-/** The broken rule, followed by the broker's reaction. */
-export const describeViolation = (violation: Violation): string =>
-  [violation.rule, formatViolationReaction(violation)].filter(Boolean).join(' ')
+/** What Apply fix does for an entry. */
+export function findFix({ bytes }: Pick<JudgedState, 'bytes'>, { fixes: [fix] }: Entry): Headline['fix'] {
+  return fix && 'fix' in fix ? afterRepair(bytes, fix) : fix
+}
 
-export function judge(state: JudgedState, evidence: Evidence): FrameVerdict {
+/** With the names that the rows have on the screen, and without bytes that could be part of a secret. */
+const asShown = (layout: Layout, diagnostic: Diagnostic): Diagnostic => ({
+  ...diagnostic,
+  title: withRowLabels(diagnostic.title),
+  text: withFieldNames(diagnostic.text, layout),
+  remedy: diagnostic.remedy && withFieldNames(diagnostic.remedy, layout),
+  replacement: hasSecrets(layout) ? undefined : diagnostic.replacement,
+  parts: diagnostic.parts?.map((part) => asShown(layout, part)),
+})
+
+export function judge(state: JudgedState, evidence: Evidence): Headline {
   const assessment = assessState(state, evidence)
+  const lead = findLead(assessment, listLayouts(state))
+  if (lead?.kind === 'rule') return tellRule(state, assessment, lead, evidence)
+  if (lead) return withReaction(tellTyping(state, assessment, evidence) ?? tell(state, assessment, lead), assessment)
+  const ofValue = findValueWarning(state)
+  if (ofValue) return { level: 'warning', title: ofValue.title }
+  const { isGuess, openVersions } = evidence
+  return isGuess
+    ? { ...WELL_FORMED, title: 'Well-formed.', note: describeGuess(state.spec, openVersions) }
+    : WELL_FORMED
+}
+
+function tell(state: JudgedState, assessment: Assessment, entry: Entry): Headline {
   const ranked = rankEntries(assessment)
-  const ofBytes = judgeBytes(
-    state,
-    ranked.filter(({ kind }) => kind !== 'rule'),
-    evidence,
-  )
-  if (ranked[0]?.kind === 'rule' && assessment.status !== 'malformed') {
-    const violations = entriesOf(assessment, 'rule').map(({ violation }) => violation)
-    const ofRule = judgeViolations(state, violations)
-    return ofRule.isCalm && ofBytes.level !== 'ok' ? ofBytes : ofRule
-  }
-  const deciding = entriesOf(assessment, 'problem').find((one) => one.reaction)
-  if (!deciding) return ofBytes
-  const verdict = ofBytes.fault ? ofBytes : judgeProblem(state, deciding.problem)
-  const { fault, note } = verdict
-  const reaction = formatReaction(deciding.reaction!, assessment.isMisread)
-  if (verdict.level === 'error') return { ...verdict, note: [reaction, note].filter(Boolean).join(' ') }
+  const isMalformed = ranked.some(({ severity }) => isBroken(severity))
+  const fault = asShown(state.layout, entry)
+  const fix = findFix(state, entry)
+  const hasOtherId = isMalformed && ranked.some((one) => one !== entry && one.code === 'correlation-id')
+  const isPossible = !isMalformed && fix !== undefined && entry.explanation?.doubt !== undefined
+  const isOnlyNote = entry.kind === 'cause' && entry.severity === 'info'
   return {
-    ...verdict,
-    note: note ?? reaction,
-    fault: fault && { ...fault, cause: `${fault.cause} ${reaction}` },
+    level: isMalformed ? 'error' : isOnlyNote ? 'ok' : 'warning',
+    title: fault.title,
+    note: hasOtherId
+      ? 'The correlation id does not match either.'
+      : isPossible
+        ? 'This is one possible cause.'
+        : undefined,
+    fault,
+    fix,
   }
 }
 
-function judgeViolations(state: JudgedState, violations: readonly Violation[]): FrameVerdict {
-  const smallest = findSmallestInstance(state.layout)
-  // After an edit of the smallest instance, what the user broke matters more than its placeholders.
-  const isOwn = ({ code, path }: Violation): boolean =>
-    !smallest?.violations.some((other) => other.code === code && other.path === path)
-  const violation = violations.find(isOwn) ?? violations[0]!
-  const { code, path, rule, reaction, fix } = violation
-  const note = formatViolationReaction(violation)
-  if (VERSION_CODES.includes(code) && code !== 'future-version')
-    return { level: 'ok', isCalm: true, title: rule, shortTitle: reaction ? 'Removed' : 'Unstable', note }
-  if (smallest && sameBytes(state.bytes, smallest.bytes)) return judgePlaceholders(state.layout, violations)
-  // A release that is newer than the catalog may accept the version.
-  const newer = state.layout.problems.find((problem) => problem.code === 'newer-version')
-  const cause = newer ? `${withFieldNames(formatProblem(newer), state.layout)} ${note}` : describeViolation(violation)
-  const fault = { path, rule, cause, fix: formatViolationFix(violation) }
-  return { level: 'warning', title: rule, shortTitle: reaction && 'Rejected', note, fault, fix: fix && [fix] }
+/** The page knows better than a diagnosis if the user has just typed the mistake. */
+function tellTyping(state: JudgedState, assessment: Assessment, { typed, repaired }: Evidence): Headline | undefined {
+  if (!typed && !repaired) return undefined
+  const ofDecoder = { ...assessment, entries: entriesOf(assessment, 'problem') }
+  const worst = findLead(ofDecoder, listLayouts(state))
+  if (!worst) return undefined
+  const own = tell(state, assessment, worst)
+  const fault = { ...own.fault!, parts: undefined }
+  const blamed = typed && isBroken(worst.severity) && blameTyping(state.layout, typed, repaired, fault)
+  if (blamed)
+    return { ...own, fault: { ...fault, parts: [blamed.mistake] }, fix: { spec: state.spec, bytes: blamed.bytes } }
+  if (!repaired || worst.fixes.length > 0) return own.fix && own
+  return { ...own, fault: { ...fault, remedy: FIX_LENGTHS }, fix: { spec: state.spec, bytes: repaired } }
 }
 
-function judgePlaceholders(layout: Layout, violations: readonly Violation[]): FrameVerdict {
+/** Adds what brokers do with a malformed request. */
+function withReaction(headline: Headline, assessment: Assessment): Headline {
+  const deciding = entriesOf(assessment, 'problem').find((one) => one.reaction)?.reaction
+  if (!deciding) return headline
+  const { level, note, fault } = headline
+  const reaction = formatReaction(deciding, assessment.isMisread)
+  if (level === 'error') return { ...headline, note: [reaction, note].filter(Boolean).join(' ') }
+  return { ...headline, note: note ?? reaction, fault: { ...fault!, text: `${fault!.text} ${reaction}` } }
+}
+
+type RuleEntry = Extract<Entry, { kind: 'rule' }>
+
+function tellRule(state: JudgedState, assessment: Assessment, lead: RuleEntry, { isFound }: Evidence): Headline {
+  const { layout } = state
+  const rules = entriesOf(assessment, 'rule')
+  const smallest = findSmallestInstance(layout)
+  // After an edit of the smallest instance, what the user broke matters more than its placeholders.
+  const isOwn = ({ code, path }: Entry): boolean =>
+    !smallest?.violations.some((other) => other.code === code && other.path === path)
+  const entry = (isFound === true ? undefined : rules.find(isOwn)) ?? lead
+  const { title, violation } = entry
+  const note = formatViolationReaction(violation)
+  if (isAboutRelease(entry))
+    return { level: 'ok', isCalm: true, title, shortTitle: violation.reaction ? 'Removed' : 'Unstable', note }
+  if (smallest && sameBytes(state.bytes, smallest.bytes)) return judgePlaceholders(layout, smallest.violations)
+  // A release that is newer than the catalog may accept the version.
+  const newer = assessment.entries.find(({ code }) => code === 'newer-version')
+  const fault = newer ? { ...entry, text: `${withFieldNames(newer.text, layout)} ${note}` } : entry
+  return {
+    level: 'warning',
+    title,
+    shortTitle: violation.reaction && 'Rejected',
+    note,
+    fault,
+    fix: findFix(state, entry),
+  }
+}
+
+function judgePlaceholders(layout: Layout, violations: readonly Violation[]): Headline {
   const { path, rule, reaction } = violations.find((one) => one.reaction) ?? violations[0]!
   const broker = reaction?.releases === undefined ? 'A broker' : `Kafka ${reaction.releases}`
   const note = reaction ? `${broker} would reject ${namePlaceholder(layout, layout.row(path))}.` : rule
@@ -176,124 +224,6 @@ function findSmallestInstance({ subject: { apiKey = -1, version = 0 } }: Layout)
     smallestInstances.set(key, { bytes, violations: judgeLayout(decodeFrame(bytes, { side: 'request' })).violations })
   }
   return smallestInstances.get(key)
-}
-
-/** Tells the first of the ranked entries, unless the page knows better: the user has just typed the mistake. */
-function judgeBytes(
-  state: JudgedState,
-  ranked: readonly Entry[],
-  { diagnosis, repaired, typed, isGuess, openVersions }: Evidence,
-): FrameVerdict {
-  const entries = ranked.filter(({ kind, severity }) => kind === 'cause' || severity !== 'info')
-  const problems = entriesOf({ entries }, 'problem').map(({ problem }) => problem)
-  const [worst] = problems
-  const ofTyping = typed && worst && isBroken(worst.severity) && blameTyping(state.layout, typed, repaired, worst)
-  if (ofTyping) {
-    const { mistake, bytes } = ofTyping
-    return { ...judgeProblem(state, worst), mistakes: [mistake], fix: { spec: state.spec, bytes } }
-  }
-  if (worst?.code === 'crc-mismatch' && problems.every(({ code }) => code === worst.code))
-    return {
-      ...judgeChecksums(state, problems),
-      explanation: diagnosis?.explanations.find(({ code }) => code === 'crc'),
-    }
-  const [lead] = entries
-  const verdict =
-    lead?.kind === 'cause'
-      ? judgeCause(state, lead, diagnosis!, worst)
-      : lead?.kind === 'remark'
-        ? judgeRemark(state, lead.remark)
-        : worst && judgeProblem(state, worst)
-  if (verdict?.fault && worst && repaired) {
-    const fix = 'Fix lengths and checksums. The other bytes stay as you typed them.'
-    // The mistakes of the diagnosis belong to another fix.
-    const own = judgeProblem(state, worst)
-    return { ...own, fault: { ...own.fault!, fix }, fix: { spec: state.spec, bytes: repaired } }
-  }
-  if (verdict && !verdict.fix && isTruncated(state.layout))
-    return { ...verdict, mistakes: [blameTruncation(state.layout)] }
-  if (verdict) return verdict
-  const ofValue = findValueWarning(state)
-  if (ofValue) return { level: 'warning', title: describeValueWarning(ofValue) }
-  return isGuess
-    ? { ...WELL_FORMED, title: 'Well-formed.', note: describeGuess(state.spec, openVersions) }
-    : WELL_FORMED
-}
-
-/** A wrong checksum needs no diagnosis: the decoder has computed the right one. */
-function judgeChecksums({ layout }: JudgedState, problems: readonly Problem[]): FrameVerdict {
-  const [first] = problems as [Problem]
-  const toBytes = (sum: string | number): Uint8Array => Uint8Array.from([24, 16, 8, 0], (by) => Number(sum) >>> by)
-  return {
-    level: isBroken(first.severity) ? 'error' : 'warning',
-    title: problems.length === 1 ? 'The CRC does not match.' : `${problems.length} CRCs do not match.`,
-    fault: {
-      path: first.path,
-      cause: withFieldNames(formatProblem(first), layout),
-      fix: `Correct the CRC: write ${first.expected}. No length changes.`,
-      change: { before: toBytes(first.actual), after: toBytes(first.expected) },
-    },
-    fix: problems.map(({ path, expected }): Edit => ({ op: 'set', path, value: Number(expected) })),
-  }
-}
-
-const judgeRemark = ({ layout }: JudgedState, remark: Remark): FrameVerdict => ({
-  level: 'warning',
-  title: describeRemarkBriefly(remark),
-  fault: { path: findPath(layout, remark.path, remark.offset), cause: withFieldNames(formatRemark(remark), layout) },
-})
-
-function judgeCause(
-  state: JudgedState,
-  { cause, explanation: best, repairs: [repair], severity }: CauseEntry,
-  diagnosis: WorkerDiagnosis,
-  worst: Problem | undefined,
-): FrameVerdict {
-  const { causes } = diagnosis
-  const finding = diagnosis.finding!
-  const problem = cause.problem ?? worst
-  const hasOtherId = worst && diagnosis.remarks.some(({ code }) => code === 'correlation-id')
-  const { layout, bytes } = state
-  // No single change of a rewrite is the mistake.
-  const changes = repair && !repair.rewrite ? repair.fix.changes : []
-  const change = changes.find(({ start }) => start > 0) ?? changes[0]
-  const isMalformed = isBroken(severity) || isBroken(worst?.severity)
-  return {
-    level: isMalformed ? 'error' : severity === 'warning' ? 'warning' : 'ok',
-    title: finding.title ?? (problem ? describeBriefly(layout, problem) : 'The bytes do not decode.'),
-    note: hasOtherId
-      ? 'The correlation id does not match either.'
-      : best?.doubt && repair && !isMalformed
-        ? 'This is one possible cause.'
-        : undefined,
-    fault: {
-      path: findPath(layout, finding.path, finding.offset),
-      cause: withFieldNames(finding.text, layout),
-      fix: finding.remedy && withFieldNames(finding.remedy, layout),
-      change: change && showChange(state, change, change.secrets ?? []),
-    },
-    mistakes: isMalformed && causes ? listMistakes(layout, causes, best?.doubt !== undefined) : undefined,
-    explanation: causes && best,
-    fix: repair && afterRepair(bytes, repair),
-  }
-}
-
-/** The bytes before and after a fix, for display; undefined if they could be part of a secret. */
-function showChange(state: JudgedState, { start, end, bytes }: Splice, secrets: readonly Range[]): Fault['change'] {
-  if (secrets.length > 0 || hasSecrets(state.layout)) return undefined
-  return { before: state.bytes.subarray(start, end), after: bytes }
-}
-
-function judgeProblem(state: JudgedState, problem: Problem): FrameVerdict {
-  const layout = listLayouts(state).find(({ problems }) => problems.includes(problem)) ?? state.layout
-  // A broken stream is in the compressed bytes, not in the batch around them.
-  const stream = problem.code.startsWith('stream-') ? layout.origin : undefined
-  const path = stream ? stream.layout.path(stream.row) : findPath(layout, problem.path, problem.start)
-  return {
-    level: isBroken(problem.severity) ? 'error' : 'warning',
-    title: describeBriefly(layout, problem),
-    fault: { path, cause: withFieldNames(formatProblem(problem), state.layout) },
-  }
 }
 
 /** The names of APIs, structures and products keep their case, and take no article. */

@@ -4,6 +4,7 @@
  */
 import { useMemo } from 'react'
 import {
+  type Diagnostic,
   elementName,
   findStop,
   formatNumber,
@@ -14,7 +15,7 @@ import {
 } from '../../../codec/index.ts'
 import { findChanged } from '../../document/change-marks.ts'
 import { useSelection } from '../../document/selection.ts'
-import { type Mistake, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
+import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { boxesOf, columnX } from './columns.ts'
 import { EditMarks, useWriting } from './edit-marks.tsx'
 import { cellBox, outlineOf, textBox } from './outline.ts'
@@ -274,7 +275,7 @@ function MismatchMark({ path, ...area }: MarkArea & { readonly path: string }) {
 const findLabelledByte = ({ bytes }: Layout, { start }: Range): number => Math.min(start, bytes.length - 1)
 
 /** A box around the bytes of a mistake, or a bar where bytes are missing, with its number. */
-function MistakeMark({ mistake, ...area }: MarkArea & { readonly mistake: Mistake & { readonly range: Range } }) {
+function MistakeMark({ mistake, ...area }: MarkArea & { readonly mistake: Diagnostic & { readonly range: Range } }) {
   const { range, number, hedge } = mistake
   const { layout, columns } = area
   const labelled = findLabelledByte(layout, range)
@@ -297,7 +298,10 @@ function MistakeMark({ mistake, ...area }: MarkArea & { readonly mistake: Mistak
   )
 }
 
-function nameMistake(layout: Layout, { range, replacement, path, hedge }: Mistake & { readonly range: Range }): string {
+function nameMistake(
+  layout: Layout,
+  { range, replacement, path, hedge }: Diagnostic & { readonly range: Range },
+): string {
   if (hedge) return `${hedge.toLowerCase()} cause`
   if (range.end === range.start)
     return replacement ? `${formatQuantity(replacement.length, 'byte')} missing` : 'missing'

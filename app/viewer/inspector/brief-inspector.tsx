@@ -1,6 +1,7 @@
 /** The inspector's three columns for a field: its bytes, its encoding, and its meaning or what its edit changed. */
 import { useEffect, useRef } from 'react'
 import {
+  type Diagnostic,
   elementName,
   formatQuantity,
   hexText,
@@ -9,7 +10,6 @@ import {
   printable,
   secretsIn,
 } from '../../../codec/index.ts'
-import type { Fault } from '../../document/shown-bytes.ts'
 import { titleOfType } from '../../text/type-title.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { useView } from '../../ui/view-store.ts'
@@ -96,7 +96,7 @@ export interface InspectorContent extends InspectedNode {
   readonly isPreview: boolean
   /** If the page selected the node by itself: the reason. */
   readonly note: string | undefined
-  readonly fault: Fault | undefined
+  readonly fault: Diagnostic | undefined
   readonly effects: readonly SideEffect[]
   /** The records of a compressed batch, if they are decompressed. */
   readonly decompressed: Uint8Array | undefined
@@ -116,7 +116,11 @@ export function BriefInspector({ isPreview, note, fault, effects, decompressed, 
   return (
     <div className="inspector inspector-brief" data-open="false" data-region={layout.shape(row).region}>
       <Column title={heading} className="inspector-field">
-        {fault?.change ? <FaultChange {...fault.change} /> : <NodeBytes layout={layout} row={row} isExpanded={false} />}
+        {fault?.range && fault.replacement ? (
+          <FaultChange before={layout.bytes.subarray(fault.range.start, fault.range.end)} after={fault.replacement} />
+        ) : (
+          <NodeBytes layout={layout} row={row} isExpanded={false} />
+        )}
       </Column>
       {fault ? <FaultColumns fault={fault} /> : <Encoding {...node} masked={masked} decompressed={decompressed} />}
       {!fault && effects.length > 0 && <SideEffectsColumn effects={effects} />}

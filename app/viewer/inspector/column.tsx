@@ -1,7 +1,6 @@
 /** A column of the inspector, and the columns that its compact and its expanded form share. */
 import type { ReactNode } from 'react'
-import { hexText } from '../../../codec/index.ts'
-import type { Fault } from '../../document/shown-bytes.ts'
+import { type Diagnostic, hexText } from '../../../codec/index.ts'
 import { KipText } from '../../text/kip-text.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
 import { SIDE_EFFECTS_TITLE, type SideEffect } from './side-effects.ts'
@@ -38,11 +37,11 @@ export function TextColumn({ title, text }: { readonly title: string; readonly t
 }
 
 /** The Cause and Fix columns for a fault. */
-export function FaultColumns({ fault }: { readonly fault: Fault }) {
+export function FaultColumns({ fault }: { readonly fault: Diagnostic }) {
   return (
     <>
-      <TextColumn title={fault.isUnsure ? 'Likely cause' : 'Cause'} text={fault.cause} />
-      {fault.fix !== undefined && <TextColumn title="Fix" text={fault.fix} />}
+      <TextColumn title={fault.hedge ? 'Likely cause' : 'Cause'} text={fault.text} />
+      {fault.remedy && <TextColumn title="Fix" text={fault.remedy} />}
     </>
   )
 }
@@ -50,7 +49,7 @@ export function FaultColumns({ fault }: { readonly fault: Fault }) {
 const MAX_CHANGE_BYTES = 7
 
 /** The bytes that a fix replaces, and their replacement. */
-export function FaultChange({ before, after }: NonNullable<Fault['change']>) {
+export function FaultChange({ before, after }: { readonly before: Uint8Array; readonly after: Uint8Array }) {
   const show = (bytes: Uint8Array): ReactNode =>
     bytes.length === 0 ? 'nothing' : <code className="run-big">{hexText(bytes, MAX_CHANGE_BYTES)}</code>
   return (

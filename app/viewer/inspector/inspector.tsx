@@ -102,7 +102,7 @@ export function Inspector({ shown, isExpanded, purpose }: InspectorProps) {
   const edit = useFreshEdit(bytes, selection)
   const effects = useMemo(() => (edit?.lastEdit ? findSideEffects(edit.lastEdit, edit) : []), [edit])
   // An edit of another field did not break a rule, so its effects stay in view.
-  const concernsFault = !selected || (edit && bytes.fault?.rule === undefined) || selection?.path === bytes.fault?.path
+  const concernsFault = !selected || (edit && !bytes.fault?.isRule) || selection?.path === bytes.fault?.path
   const fault = concernsFault && !bytes.mistakes ? bytes.fault : undefined
   const faulty = useNode(shown, fault ? { document: bytes.document.id, path: fault.path } : null)
   const own = faulty ?? selected

@@ -81,8 +81,8 @@ export const TableLine = memo(function TableLine(props: LineProps) {
                 {flat.shape(cell).name}.
               </Phrase>
             )
-          if (marks.fault?.rule !== undefined && marks.fault.path === flat.path(cell))
-            return <RowRule key={cell} rule={marks.fault.rule} />
+          if (marks.fault?.isRule && marks.fault.path === flat.path(cell))
+            return <RowRule key={cell} rule={marks.fault.title} />
           const ruleMarks = marks.ruleMarks?.filter((one) => one.path === flat.path(cell)) ?? []
           if (ruleMarks.length > 0 && !problem)
             return <RowMismatch key={cell} marks={ruleMarks} name={flat.shape(cell).name} />

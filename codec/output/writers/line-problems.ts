@@ -7,7 +7,7 @@ import { specOf } from '../../conversation/listed-spec.ts'
 import { findSwallowedExchange, MalformedFrames, SWALLOWED_SIZE } from '../../conversation/malformed-frames.ts'
 import { assess } from '../../diagnose/assessment.ts'
 import { remarksOn } from '../../diagnose/remarks.ts'
-import { reportProblems } from '../../diagnose/wording/format-entry.ts'
+import { reportProblems } from '../../diagnose/format-entry.ts'
 import { decodeAs } from '../../frame/decode.ts'
 
 export class LineProblems {

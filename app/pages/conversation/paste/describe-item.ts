@@ -1,13 +1,11 @@
 /** The words of one row in a paste's list. */
 import {
-  checkResponse,
   CLIENT_LABELS,
+  type Entry,
   errorName,
   formatCount,
   formatNames,
-  hasHeader,
   isBroken,
-  judgeLayout,
   outlineFrame,
   type ReportedError,
   summarisePrinted,
@@ -15,7 +13,8 @@ import {
 } from '../../../../codec/index.ts'
 import { isGuessed } from '../../../features/paste/chosen-spec.ts'
 import { foreignProtocolName } from '../../../text/foreign-protocol.ts'
-import { isTruncated } from '../../../viewer/diagnosis/mistakes.ts'
+import { titleOfCause } from '../../../text/hedged-cause.ts'
+import { withRowLabels } from '../../../text/row-labels.ts'
 import { countRecords, type FoundFrame, type PasteItem } from '../../../workers/paste-types.ts'
 import { lacksEnd } from '../frame-documents.ts'
 import { formOf, nameForm, nameRecords, nameSpec } from './describe-paste.ts'
@@ -28,7 +27,7 @@ interface ItemWords {
   readonly error?: string
   /** The names of errors that healthy clients get too. */
   readonly routineError?: string
-  /** The first rule that it breaks. */
+  /** The first thing that is wrong with it. */
   readonly warning?: string | undefined
   readonly notes?: readonly (string | false | undefined)[]
   readonly origin: string
@@ -37,8 +36,10 @@ interface ItemWords {
 /** More than a row has room for. */
 const MAX_ABOUT_LENGTH = 300
 
-export function describeItem(item: PasteItem, shown: ShownText): ItemWords {
-  const words = { frame: describeFrame, records: describeRecords, error: describeError }[item.kind](item, shown)
+/** `lead` is the first entry of a frame's assessment. */
+export function describeItem(item: PasteItem, shown: ShownText, lead?: Entry): ItemWords {
+  const describe = { frame: describeFrame, records: describeRecords, error: describeError }[item.kind]
+  const words = describe(item, shown, lead)
   return { ...words, about: words.about?.slice(0, MAX_ABOUT_LENGTH) ?? '' }
 }
 
@@ -75,7 +76,7 @@ function describeRecords({ index, count }: PasteItem, shown: ShownText): ItemWor
 const nameErrors = (errors: readonly ReportedError[]): string =>
   [...new Set(errors.map(({ code }) => code))].map(errorName).join(', ')
 
-function describeFrame({ index, partner = index }: PasteItem, shown: ShownText): ItemWords {
+function describeFrame({ index, partner = index }: PasteItem, shown: ShownText, lead?: Entry): ItemWords {
   const { found, documents, linesOf } = shown
   const { frames, items } = found!
   const frame = frames[index]!
@@ -91,21 +92,23 @@ function describeFrame({ index, partner = index }: PasteItem, shown: ShownText):
     isGuessed(spec, frame) && (isAsFound && frame.openVersions ? `fits ${frame.openVersions}` : 'best guess'),
     request?.ranges[0] && `answers line ${linesOf(request.ranges[0])[0]}`,
   ]
-  const layout = documents.layoutOf(frame)
+  const [first] = lead?.parts ?? [lead]
+  const warning =
+    first && lead?.severity !== 'info' ? withRowLabels(lead?.parts ? titleOfCause(first) : first.title) : undefined
   // The values of a malformed frame can be misread.
-  if (isBroken(worst)) {
-    const lacksOnlyEnd = worst === 'incomplete' && (lacksEnd(frame) || isTruncated(layout))
-    return { name, error: lacksOnlyEnd ? 'truncated' : 'malformed', notes, origin }
+  if (isBroken(worst) || isBroken(lead?.severity)) {
+    const lacksOnlyEnd = first?.isTruncation === true || (worst === 'incomplete' && lacksEnd(frame))
+    return lacksOnlyEnd
+      ? { name, error: 'truncated', notes, origin }
+      : { name, error: 'malformed', warning, notes, origin }
   }
-  const { names, errors } = outlineFrame(layout)
-  const [violation] = hasHeader(spec) ? judgeLayout(layout, [], spec).violations : []
-  const [mismatch] = request ? checkResponse(layout, documents.layoutOf(frames[partner]!)) : []
+  const { names, errors } = outlineFrame(documents.layoutOf(frame))
   return {
     name,
     about: formatNames(names),
     error: nameErrors(errors.filter(({ isRoutine }) => !isRoutine)),
     routineError: nameErrors(errors.filter(({ isRoutine }) => isRoutine)),
-    warning: violation?.rule ?? mismatch?.title,
+    warning,
     notes,
     origin,
   }

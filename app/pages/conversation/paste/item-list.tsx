@@ -1,6 +1,6 @@
 /** The list of all that was found in a paste. Its rows show the frames with their edits. */
 import { useMemo, useState } from 'react'
-import { formatNumber, visibleText } from '../../../../codec/index.ts'
+import { type Entry, formatNumber, visibleText } from '../../../../codec/index.ts'
 import { type Pasted, usePaste, usePasteState } from '../../../features/paste/paste.ts'
 import type { ShownText } from '../../../features/paste/shown-text.ts'
 import { Icon } from '../../../ui/icons.tsx'
@@ -9,6 +9,7 @@ import { NARROW, useMedia } from '../../../ui/use-media.ts'
 import { VirtualList } from '../../../ui/virtual-list.tsx'
 import type { PasteItem } from '../../../workers/paste-types.ts'
 import { describeItem } from './describe-item.ts'
+import { useLead } from './use-lead.ts'
 import './item-list.css'
 
 const ROW_HEIGHT = { wide: 32, narrow: 48 }
@@ -59,7 +60,7 @@ export function ItemList({ shown, selected }: { readonly shown: Pasted; readonly
             style={{ top: topOf(from + i), height }}
             onClick={() => paste.selectItem(item)}
           >
-            <Cells item={item} text={paste.showText(shown)} position={from + i + 1} />
+            <Row item={item} text={paste.showText(shown)} position={from + i + 1} />
           </div>
         ))
       }
@@ -74,8 +75,12 @@ interface CellsProps {
   readonly position: number
 }
 
-function Cells({ item, text, position }: CellsProps) {
-  const { name, about, error, routineError, warning, notes = [], origin } = describeItem(item, text)
+const Row = (props: CellsProps) => (props.item.kind === 'frame' ? <FrameCells {...props} /> : <Cells {...props} />)
+
+const FrameCells = (props: CellsProps) => <Cells {...props} lead={useLead(props.item, props.text)} />
+
+function Cells({ item, text, position, lead }: CellsProps & { readonly lead?: Entry | undefined }) {
+  const { name, about, error, routineError, warning, notes = [], origin } = describeItem(item, text, lead)
   const [range] = item.ranges
   const hasError = Boolean(error || routineError)
   const remarks = notes.filter(Boolean).join(' · ')

@@ -1,8 +1,15 @@
 /** The coloured copy of a pasted text. The selected frame has the colours of its regions, unread text is dimmed, and the selected field and mistakes are marked. */
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
-import { decodeAs, isInputProblem, type Layout, type Range, type Region } from '../../../../codec/index.ts'
+import {
+  type Diagnostic,
+  decodeAs,
+  isInputProblem,
+  type Layout,
+  type Range,
+  type Region,
+} from '../../../../codec/index.ts'
 import { useSelection } from '../../../document/selection.ts'
-import type { Mistake, ShownBytes } from '../../../document/shown-bytes.ts'
+import type { ShownBytes } from '../../../document/shown-bytes.ts'
 import { type Pasted, usePaste, usePasteState } from '../../../features/paste/paste.ts'
 import type { ShownText } from '../../../features/paste/shown-text.ts'
 import { moveRanges } from '../../../features/paste/text-change.ts'
@@ -45,7 +52,7 @@ function listFaultLayers(shown: ShownText, frames: readonly FoundFrame[], faulty
     if (!frame || !fault || frame.foreign || shown.outdated.includes(frame)) return []
     const layout = layoutInText(shown, frame, faulty)
     const isRoutine = mistakes === undefined
-    const blamed: readonly Pick<Mistake, 'path' | 'range' | 'number'>[] = mistakes ?? [fault]
+    const blamed: readonly Pick<Diagnostic, 'path' | 'range' | 'number'>[] = mistakes ?? [{ path: fault.path }]
     return blamed.map(({ path, number, range: bytes = findFaultyBytes(layout, path) }): Layer => {
       // Missing bytes are marked at the end of the byte before them.
       const isMissing = bytes.start === bytes.end && bytes.start > 0

@@ -1,6 +1,6 @@
 /** The few words in which a verdict names a problem or a remark. */
-import { isBroken, type Layout, type Problem, type ProblemCode, type Remark } from '../../../codec/index.ts'
-import { withRowLabels } from '../../text/row-labels.ts'
+import { isBroken, type Problem, type ProblemCode } from '../../layout/problem.ts'
+import type { Remark } from '../diagnosis.ts'
 
 /** The verdict's title for each problem code. `$` is replaced by the field's name. */
 const TITLES: Partial<Record<ProblemCode, string>> = {
@@ -59,16 +59,14 @@ const TITLES: Partial<Record<ProblemCode, string>> = {
   'needs-api': 'Choose the API of this response.',
 }
 
-export function describeBriefly(layout: Layout, { code, path, severity, stream }: Problem): string {
+export function titleOfProblem({ code, path, severity, stream }: Problem, isOfValue = false): string {
   if (stream) return `The records are not in Kafka's ${stream.codec} format.`
+  if (isOfValue) return TITLES[code] ?? 'The value does not fit its schema.'
   // A length is named by the field that it belongs to.
   const field = code === 'record-length' ? path : path.replace(/\.length$/, '')
-  const row = field === '' ? -1 : layout.row(field)
-  const name = (row > 0 ? layout.name(row) : withRowLabels(field).replace(/^.*\./, '')) || 'The input'
+  const name = field.replace(/^(?!header\.).*\./, '') || 'The input'
   return (TITLES[code] ?? (isBroken(severity) ? '$ does not decode.' : '$ is unusual.')).replace('$', () => name)
 }
-
-export const describeValueWarning = ({ code }: Problem): string => TITLES[code] ?? 'The value does not fit its schema.'
 
 const REMARK_TITLES: Partial<Record<Remark['code'], string>> = {
   unvetted: 'A value is not known to be harmless.',
@@ -87,4 +85,4 @@ const REMARK_TITLES: Partial<Record<Remark['code'], string>> = {
   'wrong-offset-deltas': 'A record has a wrong offsetDelta.',
 }
 
-export const describeRemarkBriefly = ({ code }: Remark): string => REMARK_TITLES[code] ?? 'The frame is unusual.'
+export const titleOfRemark = ({ code }: Remark): string => REMARK_TITLES[code] ?? 'The frame is unusual.'

@@ -1,28 +1,17 @@
 /** Puts the entries of an assessment into words. */
-import { formatProblem } from '../../layout/format-problem.ts'
-import type { Severity } from '../../layout/problem.ts'
-import { formatReaction, type Reaction } from '../../rules/reaction.ts'
-import { formatMismatch } from '../../rules/response/check-response.ts'
-import { formatViolation } from '../../rules/violations.ts'
-import type { Assessment, CauseEntry, Entry } from '../assessment.ts'
-import type { Explanation } from '../diagnosis.ts'
-import { explanationTitle, formatRootCause, statesDoubt } from './format-diagnosis.ts'
-import { formatRemark } from './format-remark.ts'
+import { joinAdvice } from '../layout/advice.ts'
+import type { Severity } from '../layout/problem.ts'
+import { formatReaction, type Reaction } from '../rules/reaction.ts'
+import { formatMismatch } from '../rules/response/check-response.ts'
+import { formatViolation } from '../rules/violations.ts'
+import type { Assessment, CauseEntry, Entry } from './assessment.ts'
+import type { Explanation } from './diagnosis.ts'
+import { explanationTitle, statesDoubt } from './wording/format-diagnosis.ts'
 
-/** Without what brokers do with a malformed request. */
+/** With its place, and without what brokers do with a malformed request. */
 export function formatEntry(entry: Entry): string {
-  switch (entry.kind) {
-    case 'cause':
-      return formatRootCause(entry.cause, entry.explanation)
-    case 'problem':
-      return formatProblem(entry.problem)
-    case 'rule':
-      return formatViolation(entry.violation)
-    case 'mismatch':
-      return formatMismatch(entry.mismatch)
-    case 'remark':
-      return formatRemark(entry.remark)
-  }
+  if (entry.kind === 'rule') return formatViolation(entry.violation)
+  return entry.kind === 'mismatch' ? formatMismatch(entry.mismatch) : joinAdvice(entry)
 }
 
 /** A cause that stands alone, with its doubt or its label. */
