@@ -89,7 +89,7 @@ it('warns of nothing in a sound response', async () => {
 
 it('fixes the correlation id of a response', async () => {
   const user = await renderApp('?paste')
-  const box = screen.getByRole('textbox', { name: 'Bytes in any form' })
+  const box = screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Bytes in any form' })
   fireEvent.change(box, { target: { value: `${HEARTBEAT}\n00000006 00000008 0000` } })
   await screen.findAllByText('The correlation id is 8, but the request has 7.')
   await user.click(await within(find('.verdict')).findByRole('button', { name: 'Apply fix' }))

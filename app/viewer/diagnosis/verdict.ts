@@ -157,7 +157,7 @@ function tellTyping(state: JudgedState, assessment: Assessment, { typed, repaire
   const blamed = typed && isBroken(worst.severity) && blameTyping(state.layout, typed, repaired, fault)
   if (blamed)
     return { ...own, fault: { ...fault, parts: [blamed.mistake] }, fix: { spec: state.spec, bytes: blamed.bytes } }
-  if (!repaired || worst.fixes.length > 0) return own.fix && own
+  if (!repaired || worst.fixes.length > 0) return undefined
   return { ...own, fault: { ...fault, remedy: FIX_LENGTHS }, fix: { spec: state.spec, bytes: repaired } }
 }
 
