@@ -13,7 +13,8 @@ import { choiceOption } from '../process/arguments.ts'
 import { type Arguments, UsageError } from '../process/command.ts'
 import type { Io } from '../process/io.ts'
 import { NODE_CRYPTO } from '../process/node-engines.ts'
-import { canReadTwice, type Inputs, readListed } from './read-inputs.ts'
+import { canReadTwice, readListed } from './listed-files.ts'
+import type { Inputs } from './read-inputs.ts'
 import { type GivenNames, readTopicNames } from './topic-names.ts'
 
 export const KEYLOG_OPTION = { keylog: { type: 'string', multiple: true } } as const

@@ -18,11 +18,11 @@ import {
   describeUnreadable,
   ignoreUnreadable,
   readOrSkip,
-  UnreadableFile,
 } from '../../codec/index.ts'
 import type { Io } from '../process/io.ts'
 import type { ProgressLine } from '../process/progress.ts'
-import { FileError, UsageError } from '../process/command.ts'
+import { UsageError } from '../process/command.ts'
+import { canReadTwice, readListed } from './listed-files.ts'
 import { createLocator, findRealPath } from './locate-file.ts'
 import { describeWrongNames } from './topic-names.ts'
 
@@ -68,18 +68,6 @@ async function listOnce(inputs: Inputs, io: Io, note: Io['note']): Promise<Liste
     return files
   } finally {
     for (const text of notes) note(text)
-  }
-}
-
-/** Each chunk can overwrite the last. A folder's file throws UnreadableFile. */
-export async function* readListed(
-  { name, folder }: Pick<ListedFile, 'name' | 'folder'>,
-  io: Io,
-): AsyncGenerator<Uint8Array> {
-  try {
-    yield* io.chunks(name, true)
-  } catch (error) {
-    throw folder !== undefined && error instanceof FileError ? new UnreadableFile(name, error.reason) : error
   }
 }
 
@@ -280,12 +268,6 @@ async function* headOf(chunks: SourceInput['chunks']): AsyncGenerator<Uint8Array
     if ((length += chunk.length) >= HEAD_BYTES) break
   }
   yield* head
-}
-
-/** Whether all inputs are files or folders, and not pipes. */
-export async function canReadTwice(names: readonly string[], io: Io): Promise<boolean> {
-  for (const name of names) if (name === '-' || (io.isFile?.(name) !== true && !(await io.filesIn(name)))) return false
-  return names.length > 0
 }
 
 /** For `follow`: does some work after each chunk was read. */

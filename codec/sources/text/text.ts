@@ -10,7 +10,8 @@ import { DumpedCapture } from '../capture/capture.ts'
 import { InputError, openContent } from '../read-file.ts'
 import type { FileSource, ReadOptions, SourceInput } from '../source.ts'
 import { FrameLister } from './frame-lister.ts'
-import { findFramesInFile, formatDamagedLine } from './sections.ts'
+import { findFramesInFile } from './sections.ts'
+import { formatDamagedLine } from './skipped-lines.ts'
 
 /** The last source of the table: it accepts what no other does. */
 export const TEXT_SOURCE: FileSource = {
