@@ -1,7 +1,7 @@
 /** Reads files once in advance, for what only later frames say: topic names, closes, and the ends of transactions. */
 import { FactReader } from '../analysis/facts/fact-reader.ts'
 import type { TopicIndex } from '../analysis/facts/topic-index.ts'
-import { type RecordFrame, toRecordFrame } from '../analysis/records/record-frame.ts'
+import { type RecordFrame, toRecordFrame } from '../analysis/facts/record-frame.ts'
 import { FrameList } from '../conversation/frame-list.ts'
 import { captureForm } from './capture/capture-form.ts'
 import { peek } from './peek.ts'

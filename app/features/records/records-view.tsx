@@ -138,7 +138,7 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
   )
 }
 
-export function RecordFilter({ placeholder = 'key:1042 value:PAID offset:10..20' }) {
+export function RecordFilter({ placeholder = 'key=order-1 value:PAID offset>=10' }) {
   const conversation = useConversation()
   const filter = useConversationState((open) => open.filter)
   const problem = useConversationState((open) => open.state?.problem)

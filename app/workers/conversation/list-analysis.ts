@@ -36,7 +36,7 @@ export class ListAnalysis extends ConversationAnalysis {
   /** Kafka connections that were closed, in that order. */
   readonly closes: Connection[] = []
   readonly topics = topicIndexOf(this.list)
-  readonly records = new RecordReader({ topics: this.topics })
+  readonly records = new RecordReader({ topics: this.topics }, this.notes.model.states!.endings)
   readonly log = new StoredLog(this.inspection)
   readonly #stored: StoredConversation
   /** Reads the rows in view before the search reaches them. */
@@ -52,9 +52,7 @@ export class ListAnalysis extends ConversationAnalysis {
   override search(index: number, bytes: Uint8Array, gaps: readonly Gap[]): void {
     super.search(index, bytes, gaps)
     this.log.learn(index, bytes)
-    const frame = toRecordFrame(this.list, index, bytes, gaps)
-    this.records.learn(frame)
-    this.records.learnPrefixes(frame)
+    this.records.learnPrefixes(toRecordFrame(this.list, index, bytes, gaps))
   }
 
   /** Passes over the frames of files that have become unreadable since they were listed. */
@@ -64,7 +62,6 @@ export class ListAnalysis extends ConversationAnalysis {
   }
 
   override dropBefore(frame: number): void {
-    this.records.dropBefore(frame)
     super.dropBefore(frame)
     for (const first of this.#previews.keys()) if (first < frame) this.#previews.delete(first)
   }

@@ -4,6 +4,7 @@ import {
   type Inspection,
   intervalAt,
   isFirst,
+  isOfStoredFile,
   listPartitions,
   type Occurrence,
   timeRangeOf,
@@ -11,7 +12,6 @@ import {
   Traffic,
   withTimeRange,
 } from '../../../codec/index.ts'
-import { isOfStoredFile } from './log/stored-log.ts'
 import type { ShownList } from './shown-list.ts'
 import { pause, TIME_SLICE_MS } from './time-slices.ts'
 import type { OverviewData } from './types.ts'

@@ -9,9 +9,10 @@ import {
   headersToText,
   listMarks,
   measureCoverage,
+  partToCell,
   RecordOrigins,
   RecordWriter,
-  visibleText,
+  shortenCell,
   type DecodedPart,
   type Filter,
   type ListedRecord,
@@ -95,7 +96,6 @@ interface RecordListParts {
 /** Up to this size, records are counted for the tab's label before the tab is opened. */
 const MAX_EAGER_BYTES = 8 << 20
 const EMIT_MS = 100
-const MAX_CELL_LENGTH = 500
 
 export class RecordList {
   readonly #origins: RecordOrigins
@@ -257,13 +257,13 @@ export class RecordList {
       batchStart: start,
       index: record.index,
       api: getApi(list.apiKey(frame))?.name ?? (record.batch.caveats ? '' : 'Log'),
-      topic: shorten(name),
+      topic: shortenCell(name),
       partition,
       offset: String(record.offset ?? ''),
       timestamp: formatTimestamp(record.timestamp),
       key: toCell('key', record.key, name),
       value: toCell('value', record.value, name),
-      headers: shorten(headersToText(record)),
+      headers: shortenCell(headersToText(record)),
       marks: listMarks(record),
       hasStructKey: record.key?.format === 'kafka' && !record.batch.isControl,
     }
@@ -275,21 +275,12 @@ export const SECRETS_ADVICE =
 
 export const SCHEMA_ADVICE = 'Drop their .avsc or .proto files on the page.'
 
-export const shorten = (text: string): string =>
-  visibleText(text.length > MAX_CELL_LENGTH ? `${text.slice(0, MAX_CELL_LENGTH)}…` : text)
-
-/** A key or value in a list. Kafka's own have their type last, because a cell shows only its beginning. */
-export function formatCell({ format, text }: DecodedPart): string {
-  if (format === 'kafka') return shorten(text.replace(/^\{"type":"(\w+)","data":(.*)\}$/s, '$2 $1'))
-  return shorten(format === 'bytes' ? `0x${text}` : text)
-}
-
 function toCell(part: RecordPart, decoded: DecodedPart | null, topic: string): RecordCell {
   if (!decoded) return { text: null, schema: '', targets: [] }
   const { format, framing, problem, type } = decoded
   if (format === 'unknown') return { text: null, isUnknown: true, schema: '', targets: [] }
   return {
-    text: formatCell(decoded),
+    text: partToCell(decoded),
     schema: describeSchema(decoded),
     problem: describePartProblem(part, decoded),
     missingId: problem?.code === 'schema-missing' ? problem.actual : undefined,

@@ -123,8 +123,7 @@ export class ShownList {
 
   /** Shows only exchanges that match. */
   setFilter(text: string): void {
-    const { log } = this.#analysis
-    this.filter = { ...parseFilterWith(text, log.isLog ? log.terms : undefined, true), text }
+    this.filter = { ...parseFilterWith(text, true), text }
     this.#matches?.run.stop()
     this.#matches = this.filter.terms.length === 0 ? undefined : this.#findMatches()
   }

@@ -36,7 +36,10 @@ describe('real output', () => {
 
   it('of kafka-dump-log has the topic in its path, and no values of headers', async () => {
     const { records, notes } = await listRecords(read('dump-log.txt'))
-    expect(records).toMatchObject(SENT.map((sent, offset) => ({ ...sent, topic: 'tides', partition: 0, offset })))
+    expect(records).toMatchObject([
+      ...SENT.map((sent, offset) => ({ ...sent, topic: 'tides', partition: 0, offset, transaction: 'committed' })),
+      { control: 'commit' },
+    ])
     expect(notes).toContain('only the names of headers')
   })
 

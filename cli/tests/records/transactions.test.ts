@@ -4,7 +4,15 @@ import { readFileSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import { describe, expect, it } from 'vitest'
 import { concat } from '../../../codec/bytes/byte-arrays.ts'
-import { ConversationWriter, encodeRecords, ERROR, parseFilter, utf8Decode } from '../../../codec/index.ts'
+import {
+  API,
+  ConversationWriter,
+  encodeRecords,
+  ERROR,
+  finalStrip,
+  parseFilter,
+  utf8Decode,
+} from '../../../codec/index.ts'
 import { NO_SCHEMAS } from '../../../codec/nested/values/types.ts'
 import { readRecords } from '../../../codec/public/read-capture.ts'
 import { analyseCapture } from '../../../codec/testdata/sequences.ts'
@@ -27,8 +35,12 @@ const write = (link: Link, records = first, offset = 0, errorCode = 0): number =
   link.call(1, 'Produce v9', { transactionalId: 't', ...produce(records) }, produced(offset, errorCode))
 const endTxn = (link: Link, committed: boolean, errorCode = 0, producerEpoch = 0): number =>
   link.call(2, 'EndTxn v3', { transactionalId: 't', ...PRODUCER, producerEpoch, committed }, { errorCode })
-const init = (link: Link, more: Body = {}): number =>
-  link.call(3, 'InitProducerId v6', { transactionalId: 't' }, { ...PRODUCER, producerEpoch: 1, ...more })
+const init = (link: Link, more: Body = {}, request: Body = {}): number =>
+  link.call(3, 'InitProducerId v6', { transactionalId: 't', ...request }, { ...PRODUCER, producerEpoch: 2, ...more })
+const defer = (link: Link, request: Body = {}): number =>
+  init(link, { errorCode: ERROR.CONCURRENT_TRANSACTIONS, producerId: -1n, producerEpoch: -1 }, request)
+const sendMarker = (link: Link, transactionResult: boolean, producerEpoch: number): number =>
+  link.call(3, 'WriteTxnMarkers v1', { markers: [{ ...PRODUCER, producerEpoch, transactionResult }] })
 const read = (link: Link, batches: Uint8Array[], isolationLevel = 0, more: Body = {}): void =>
   fetch(link, 4, 0, 1000, { records: concat(batches), ...more }, { isolationLevel })
 
@@ -43,6 +55,13 @@ async function outcomesOf(play: (link: Link, scene: Scene) => unknown): Promise<
   for await (const { control, transaction } of readRecords(Readable.from(chunks)))
     if (control === null) inPipe.push(transaction)
   expect(inPipe).toEqual(inFile)
+  // The strip shows each offset once, and the first record is at offset 0.
+  const { model, list } = scene
+  const cluster = model.clusters.idOf(
+    model.clusterAt(times(list.length).findIndex((i) => list.apiKey(i) === API.Produce)),
+  )
+  const kind = finalStrip(model, { topic: 'a', partition: 0, cluster }, { range: [0, 1] })?.cells[0]?.kind
+  if (inFile[0] !== undefined) expect(kind === 'open' || kind === 'undecided' ? 'unknown' : kind).toBe(inFile[0])
   return inFile
 }
 
@@ -59,7 +78,20 @@ describe('a produced record', () => {
     ['committed', 'after a retry', (link) => [endTxn(link, true, ERROR.CONCURRENT_TRANSACTIONS), endTxn(link, true)]],
     ['aborted', 'after a refused commit and an abort', (link) => [endTxn(link, true, FENCED), endTxn(link, false)]],
     ['unknown', 'if that commit had no response', (link, scene) => [unanswered(scene), endTxn(link, false)]],
-    ['aborted', 'after a new epoch', (link) => init(link)],
+    ['aborted', 'after an epoch that is higher by two', (link) => init(link)],
+    ['unknown', 'after the next epoch', (link) => init(link, { producerEpoch: 1 })],
+    [
+      'unknown',
+      'after the next epoch, although it had to wait',
+      (link) => [defer(link), init(link, { producerEpoch: 1 })],
+    ],
+    ['unknown', 'after a much later epoch', (link) => [defer(link), init(link, { producerEpoch: 9 })]],
+    ['unknown', 'after two restarts', (link) => [init(link, { producerEpoch: 1 }), init(link)]],
+    ['aborted', 'after its own epoch had to wait', (link) => [defer(link), init(link, { producerEpoch: 1 }, PRODUCER)]],
+    ['unknown', 'after its own epoch was raised at once', (link) => init(link, { producerEpoch: 1 }, PRODUCER)],
+    ['committed', "by the coordinator's marker", (link) => sendMarker(link, true, 0)],
+    ['aborted', "by the coordinator's marker after a timeout", (link) => sendMarker(link, false, 1)],
+    ['unknown', 'after the marker of a later epoch', (link) => sendMarker(link, true, 1)],
     ['unknown', 'after a refused new epoch', (link) => init(link, { errorCode: ERROR.CONCURRENT_TRANSACTIONS })],
     ['unknown', 'after a new epoch that keeps it open', (link) => init(link, { ongoingTxnProducerId: 7n })],
     ['unknown', 'after a refused commit and a new epoch', (link) => [endTxn(link, true, FENCED), init(link)]],
@@ -74,6 +106,24 @@ describe('a produced record', () => {
     ['unknown', 'if offsets before a marker were not seen', async (link) => read(link, [await markerAt(5, true)])],
   ])('is %s %s', async (outcome, _, end) => {
     expect(await outcomesOf((link, scene) => (write(link), end(link, scene)))).toEqual([outcome])
+  })
+
+  it.each<[string, string, (link: Link) => unknown]>([
+    ['unknown', 'after a restart, which a commit can have preceded', (link) => init(link)],
+    ['aborted', 'after a restart that had to wait', (link) => [defer(link), init(link)]],
+    [
+      'unknown',
+      'if another transactional id had to wait',
+      (link) => [defer(link, { transactionalId: 'u' }), init(link)],
+    ],
+    ['unknown', 'after the marker of the transaction before', (link) => sendMarker(link, true, 0)],
+    ['committed', 'after its own marker', (link) => [sendMarker(link, false, 0), sendMarker(link, true, 1)]],
+  ])('with an epoch of its own is %s %s', async (outcome, _, end) => {
+    const play = (link: Link) => [
+      link.call(1, 'Produce v12', { transactionalId: 't', ...produce(first) }, produced(0)),
+      end(link),
+    ]
+    expect(await outcomesOf(play)).toEqual([outcome])
   })
 
   it('has no transaction if it is plain or rejected', async () => {
@@ -155,6 +205,17 @@ describe('a fetched record', () => {
     expect(await outcomesOf((link) => read(link, [first], 0, { abortedTransactions: [] }))).toEqual(['unknown'])
   })
 
+  it.each([
+    [2, 'unknown'],
+    [-3, 'unknown'],
+    [-2, 'committed'],
+  ])('for the replica id %i is %s without a list', async (replicaId, outcome) => {
+    const response = { records: first, abortedTransactions: null }
+    expect(await outcomesOf((link) => fetch(link, 4, 0, 9, response, { isolationLevel: 1, replicaId }))).toEqual([
+      outcome,
+    ])
+  })
+
   it('is aborted from the listed offset up to the next marker', async () => {
     const batches = [first, await markerAt(1, true), await dataAt(2), await markerAt(3, false), await dataAt(4)]
     const abortedTransactions = [{ producerId: 7n, firstOffset: 2n }]
@@ -168,6 +229,77 @@ describe('a fetched record', () => {
     expect((await runWith(['records'], segment)).out).toMatch(/offset=0 .*\[end not seen\]\n.*\[committed\]\n/)
     expect((await runWith(['summary'], segment)).out).toContain('A transaction of producer 4611686018427387905 is open')
   })
+})
+
+describe.each([1, 3, 500])('of %i restarts', (count) => {
+  /** Each run has a connection and a transaction. Every third commits, and the others are aborted by the next run. */
+  async function restart(onRun?: (scene: Scene, run: number) => void): Promise<Scene> {
+    const scene = new Scene()
+    for (let run = 0, producerEpoch = 0; run <= count; producerEpoch += run++ % 3 === 1 ? 1 : 2) {
+      const { call } = scene.connect('shop', 1, 10 * run)
+      const producer = { transactionalId: 't', ...PRODUCER, producerEpoch }
+      call(10 * run, 'InitProducerId v4', { transactionalId: 't' }, { ...PRODUCER, producerEpoch })
+      if (run === count) break
+      call(
+        10 * run + 2,
+        'Produce v9',
+        { transactionalId: 't', ...produce(await dataAt(0, { producerEpoch })) },
+        produced(2 * run),
+      )
+      if (run % 3 === 1) call(10 * run + 4, 'EndTxn v3', { ...producer, committed: true })
+      onRun?.(scene, run)
+    }
+    return scene
+  }
+  const marksOf = async (input: Uint8Array) => (await runWith(['records'], input)).out.match(/(?<=\[)[a-z ]+(?=\]\n)/g)
+
+  it('a saved part without EndTxn calls only those aborted that were', async () => {
+    const whole = toCapture(await restart())
+    expect(await marksOf(whole)).toEqual(times(count).map((run) => (run % 3 === 1 ? 'committed' : 'aborted')))
+    const part = await marksOf((await runWith(['frames', '-f', 'pcapng', '--filter=-EndTxn'], whole)).bytes)
+    expect(part![0]).toBe('aborted')
+    expect(part!.filter((_, run) => run % 3 === 1)).toEqual(
+      times(count).flatMap((run) => (run % 3 === 1 ? 'end not seen' : [])),
+    )
+  })
+
+  it("lost frames hide only the ends in their time, and only their own client's", async () => {
+    const { model } = await restart(({ list }, run) => {
+      const connection = run % 2 === 0 ? list.connections.at(-1)! : Object.assign(list.connect(), { clientId: 'other' })
+      list.addGap(connection, { from: 10_000 * run + 7000, to: 10_000 * run + 8000, hidesFrames: true })
+    })
+    const kindOf = (run: number) =>
+      finalStrip(model, { topic: 'a', partition: 0 }, { range: [2 * run, 2 * run + 1] })!.cells[0]!.kind
+    expect(times(count).map(kindOf)).toEqual(
+      times(count).map((run) => (run % 3 === 1 ? 'committed' : run % 2 === 0 ? 'undecided' : 'aborted')),
+    )
+  })
+})
+
+it('does not take a restart in a later file for an abort', async () => {
+  const [before, after] = [new Scene(), new Scene()]
+  write(before.connect())
+  after.connect('other')
+  after
+    .connect('shop', 1, 9e6)
+    .call(9e6, 'InitProducerId v4', { transactionalId: 't' }, { ...PRODUCER, producerEpoch: 2 })
+  const files: Record<string, Uint8Array> = { 'a.pcapng': toCapture(before), 'b.pcapng': toCapture(after) }
+  const chunks = async function* (path = '') {
+    yield await Promise.resolve(files[path]!)
+  }
+  expect((await runWith(['records', ...Object.keys(files)], '', { chunks })).out).toContain('[end not seen]')
+})
+
+it.each([
+  ['is:open', ['4']],
+  ['is:marker', ['1', '3']],
+  ['log:paid-0 -is:marker', ['0', '2', '4']],
+  ['log:paid-1', []],
+])('selects by %s in a segment, as records and as batches', async (filter, offsets) => {
+  const path = 'codec/testdata/files/paid-0/00000000000000000000.log'
+  const print = async (command: string) => (await runWith([command, path, '--filter', filter], readFileSync(path))).out
+  expect((await print('records')).match(/(?<=offset=)\d+/g) ?? []).toEqual(offsets)
+  expect((await print('frames')).split('\n').slice(0, -1)).toHaveLength(offsets.length)
 })
 
 describe('a transaction that timed out', () => {

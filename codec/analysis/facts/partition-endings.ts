@@ -3,11 +3,14 @@ import { bisect } from '../../bytes/bisect.ts'
 import { hasLossBetween, type LostOffsets } from '../../conversation/lost-offsets.ts'
 import type { FrameIndex } from '../../conversation/units.ts'
 import type { Long } from '../../bytes/numbers.ts'
+import { addToLong } from '../../records/walk-records.ts'
 import { OffsetRanges } from './offset-ranges.ts'
 import type { Decision, ProducerEndings, Sending } from './producer-endings.ts'
 
 interface Marker {
   readonly offset: Long
+  /** The first and the latest frame that had it. */
+  readonly since: FrameIndex
   readonly frame: FrameIndex
   readonly decision: Decision
   /** As the pass knew them that found the marker. A look-ahead can have read other files than the main pass. */
@@ -26,8 +29,8 @@ interface SentRun extends Sending {
 export class ProducerInPartition {
   /** The offsets among which its batches have this outcome, by a Fetch's list. */
   readonly listed: Readonly<Record<Decision, OffsetRanges>> = {
-    aborted: new OffsetRanges(),
-    committed: new OffsetRanges(),
+    aborted: new OffsetRanges(true),
+    committed: new OffsetRanges(true),
   }
   #markers: Marker[] = []
   #runs: SentRun[] = []
@@ -37,13 +40,17 @@ export class ProducerInPartition {
     return this.#markers.length + this.#runs.length === 0 && aborted.isEmpty && committed.isEmpty
   }
 
-  addMarker(marker: Marker): void {
+  addMarker(marker: Omit<Marker, 'since'>): void {
     const at = this.#findMarker(marker.offset)
-    this.#markers.splice(at, this.#markers[at]?.offset === marker.offset ? 1 : 0, marker)
+    const known = this.#markers[at]?.offset === marker.offset ? this.#markers[at] : undefined
+    const since = Math.min(marker.frame, known?.since ?? Infinity)
+    this.#markers.splice(at, known ? 1 : 0, { ...marker, since })
   }
 
-  markerAfter(offset: Long): Marker | undefined {
-    return this.#markers[this.#findMarker(offset)]
+  /** The next marker, if it was seen by the frame `last`. */
+  markerAfter(offset: Long, last: FrameIndex): Marker | undefined {
+    const marker = this.#markers[this.#findMarker(offset)]
+    return marker && marker.since <= last ? marker : undefined
   }
 
   addSent(sending: Sending, sequence: number, endings: ProducerEndings | undefined): void {
@@ -82,6 +89,9 @@ export class PartitionEndings {
   /** The offsets that fetches and segments have shown. Among the others, there can be a marker. */
   readonly seen = new OffsetRanges()
   readonly producers = new Map<Long, ProducerInPartition>()
+  /** The highest last stable offset so far, with the frames that raised it. */
+  #stableOffsets: { readonly offset: Long; readonly frame: FrameIndex }[] = []
+  lostOffsets: LostOffsets
 
   of(producerId: Long): ProducerInPartition {
     let producer = this.producers.get(producerId)
@@ -89,18 +99,32 @@ export class PartitionEndings {
     return producer
   }
 
-  /** For the batch from `offset` to before `end`. */
-  decide(producerId: Long, offset: Long, end: Long): Decision | undefined {
+  addStableOffset(offset: Long, frame: FrameIndex): void {
+    if (offset > (this.#stableOffsets.at(-1)?.offset ?? -1)) this.#stableOffsets.push({ offset, frame })
+  }
+
+  /** Whether the marker of a batch that ends before `end` can be where the input has nothing. */
+  mayHideMarker(end: Long, last: FrameIndex): boolean {
+    const all = this.#stableOffsets
+    const stable = all[bisect(0, all.length, (i) => all[i]!.frame <= last) - 1]
+    const lastOffset = addToLong(end, -1)
+    if (hasLossBetween(this.lostOffsets, lastOffset)) return true
+    return stable ? end <= stable.offset : this.seen.has(lastOffset) && this.seen.hasGapFrom(end)
+  }
+
+  /** For the batch from `offset` to before `end`, by the frames up to `last`. */
+  decide(producerId: Long, offset: Long, end: Long, last: FrameIndex): Decision | undefined {
     const producer = this.producers.get(producerId)
-    if (producer?.listed.aborted.has(offset) === true) return 'aborted'
-    if (producer?.listed.committed.has(offset) === true) return 'committed'
-    const marker = producer?.markerAfter(offset)
+    if (producer?.listed.aborted.had(offset, last) === true) return 'aborted'
+    if (producer?.listed.committed.had(offset, last) === true) return 'committed'
+    const marker = producer?.markerAfter(offset, last)
     if (!marker || hasLossBetween(marker.lostOffsets, offset, marker.offset)) return undefined
     return this.seen.has(end, marker.offset) ? marker.decision : undefined
   }
 
   dropBefore(first: FrameIndex): void {
     this.seen.dropBefore(first)
+    this.#stableOffsets = this.#stableOffsets.filter((_, i, all) => (all[i + 1]?.frame ?? first) >= first)
     for (const [id, producer] of this.producers) {
       producer.dropBefore(first)
       if (producer.isEmpty) this.producers.delete(id)

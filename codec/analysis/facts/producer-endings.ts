@@ -1,31 +1,56 @@
-/** What one producer's exchanges with its coordinator say of its transactions. Only an accepted request decides. */
+/** What a producer's coordinator says of its transactions: by accepting a request, or by sending a marker. */
 import { bisect } from '../../bytes/bisect.ts'
-import { API } from '../../catalog/api-keys.ts'
 import type { FrameIndex, Micros } from '../../conversation/units.ts'
 import type { Connection } from '../../net/byte-stream.ts'
+import { type BlindSpots, mayHideEnd } from './blind-spots.ts'
 
 export type Decision = 'committed' | 'aborted'
 
-/** An EndTxn request, or a successful InitProducerId response. */
-export interface EndAttempt {
+interface Attempt {
   readonly frame: FrameIndex
   readonly time: Micros
-  /** Undefined for InitProducerId. */
-  readonly wanted: Decision | undefined
-  /** The epoch that EndTxn ends, or that InitProducerId begins. */
+  /** As in its message. */
   readonly epoch: number
+  readonly connection: Connection | undefined
+  /** The frame with the broker's answer; undefined until then. */
+  answeredAt: FrameIndex | undefined
+}
+
+export interface EndRequest extends Attempt {
+  readonly kind: 'end'
+  readonly wanted: Decision
   /** From EndTxn v5 on, each transaction has an epoch of its own (KIP-890). */
   readonly namesTransaction: boolean
-  /** Those on which an earlier EndTxn of the producer can be missing. */
-  readonly connections: readonly Pick<Connection, 'gaps' | 'omitted'>[]
-  answer: 'accepted' | 'refused' | undefined
+  isAccepted: boolean
 }
+
+/** A successful InitProducerId response. */
+interface NewEpoch extends Attempt {
+  readonly kind: 'init'
+  /** The epoch in its request, which only a running producer has (KIP-360); otherwise -1. */
+  readonly formerEpoch: number
+  /** The latest response before it with CONCURRENT_TRANSACTIONS for this transactional id; -1 without one. */
+  readonly deferredAt: FrameIndex
+  readonly blindSpots: BlindSpots | undefined
+}
+
+/** A marker in a WriteTxnMarkers request. */
+interface SentMarker extends Attempt {
+  readonly kind: 'marker'
+  readonly decision: Decision
+  /** Whether the input is a saved part, which can lack earlier markers. */
+  readonly isInPart: boolean
+}
+
+export type EndAttempt = EndRequest | NewEpoch | SentMarker
 
 /** The Produce request of a batch. */
 export interface Sending {
   readonly frame: FrameIndex
   readonly time: Micros
   readonly epoch: number
+  /** From Produce v12 on, every end of a transaction raises the epoch (KIP-890). */
+  readonly hasOwnEpoch: boolean
 }
 
 export class ProducerEndings {
@@ -37,41 +62,49 @@ export class ProducerEndings {
   }
 
   /** Returns the attempt of that frame, which an earlier pass can have added. */
-  add(attempt: EndAttempt): EndAttempt {
+  add<Kind extends EndAttempt>(attempt: Kind): Kind {
     const at = this.#find(attempt.frame)
     if (this.#attempts[at]?.frame !== attempt.frame) this.#attempts.splice(at, 0, attempt)
-    return this.#attempts[at]!
+    return this.#attempts[at] as Kind
   }
 
-  /** Whether the producer has tried to end a transaction since this frame, and awaits no response. */
-  hasAnswer(since: FrameIndex): boolean {
-    const last = this.#attempts.at(-1)
-    return last !== undefined && last.frame >= since && last.answer !== undefined
+  /** Whether, by the frame `last`, there was an attempt to end a batch's transaction or a later one, and none is pending. */
+  hasAnswer(sending: Sending, last: FrameIndex): boolean {
+    const latest = this.#attempts[this.#find(last + 1) - 1]
+    return (
+      latest !== undefined && latest.frame >= sending.frame && !isEarlier(latest, sending) && isAnswered(latest, last)
+    )
   }
 
   hasAttempt(from: FrameIndex, to: FrameIndex): boolean {
     return (this.#attempts[this.#find(from)]?.frame ?? Infinity) < to
   }
 
-  /** Undefined unless the broker has decided the transaction in which a batch was sent. */
-  decide({ frame, time, epoch }: Sending): Decision | undefined {
+  /** Undefined unless, by the frame `last`, the broker has decided the transaction in which a batch was sent. */
+  decide(sending: Sending, last: FrameIndex): Decision | undefined {
     const attempts = this.#attempts
     let hasAskedToCommit = false
     /** What the requests without a response wanted. The broker may have accepted any of them. */
     const unanswered: Decision[] = []
-    for (let at = this.#find(frame); at < attempts.length; at++) {
+    for (let at = this.#find(sending.frame); at < attempts.length && attempts[at]!.frame <= last; at++) {
       const attempt = attempts[at]!
-      const { wanted, answer } = attempt
-      if (wanted === undefined ? attempt.epoch <= epoch : attempt.epoch < epoch) continue
-      // A new epoch aborts what is open, but a commit can have succeeded despite its error.
-      if (wanted === undefined) return hasAskedToCommit || mayFollowUnseen(attempt, time) ? undefined : 'aborted'
+      if (isEarlier(attempt, sending)) continue
+      if (attempt.kind === 'marker') {
+        if (endsBatch(attempt, sending)) return attempt.decision
+        if (attempt.epoch > sending.epoch + 1) return undefined
+        continue
+      }
+      // A commit can have succeeded despite its error.
+      if (attempt.kind === 'init') return !hasAskedToCommit && provesAbort(attempt, sending) ? 'aborted' : undefined
       // It ends a later transaction.
-      if (attempt.epoch > epoch) return undefined
-      if (answer === 'accepted') {
-        const isCertain = unanswered.every((one) => one === wanted) && !mayFollowUnseen(attempt, time)
+      if (attempt.epoch > sending.epoch) return undefined
+      const { wanted } = attempt
+      if (!isAnswered(attempt, last)) {
+        if (!unanswered.includes(wanted)) unanswered.push(wanted)
+      } else if (attempt.isAccepted) {
+        const isCertain = unanswered.every((one) => one === wanted) && !mayFollowUnseen(attempt, sending.time)
         return attempt.namesTransaction || isCertain ? wanted : undefined
       }
-      if (answer === undefined && !unanswered.includes(wanted)) unanswered.push(wanted)
       hasAskedToCommit ||= wanted === 'committed'
     }
     return undefined
@@ -86,17 +119,41 @@ export class ProducerEndings {
   }
 }
 
-export const mayHideEnd = ({ apiKeys }: { readonly apiKeys: readonly number[] }): boolean =>
-  apiKeys.includes(API.EndTxn) || apiKeys.includes(-1)
+const isAnswered = ({ answeredAt }: EndAttempt, last: FrameIndex): boolean =>
+  answeredAt !== undefined && answeredAt <= last
 
-/** Whether lost packets, or the filter of a saved file, can hide an EndTxn between a time and this attempt. */
-function mayFollowUnseen({ connections, time }: EndAttempt, since: Micros): boolean {
+/** Whether its epoch shows that it concerns a transaction before that of a batch. */
+function isEarlier({ kind, epoch }: EndAttempt, sending: Sending): boolean {
+  const hasRaisedEpoch = kind === 'init' || (kind === 'marker' && sending.hasOwnEpoch)
+  return hasRaisedEpoch ? epoch <= sending.epoch : epoch < sending.epoch
+}
+
+function endsBatch(marker: SentMarker, { epoch, hasOwnEpoch, time }: Sending): boolean {
+  if (hasOwnEpoch) return marker.epoch === epoch + 1
+  // The coordinator raises the epoch when it aborts on its own.
+  const fitsEpoch = marker.epoch === epoch || (marker.epoch === epoch + 1 && marker.decision === 'aborted')
+  return fitsEpoch && !marker.isInPart && !mayFollowUnseen(marker, time)
+}
+
+/**
+ * If a transaction is open, the coordinator aborts it, raises the epoch, and responds with CONCURRENT_TRANSACTIONS. The
+ * retry raises the epoch again, unless it names the former one. A commit and a restart raise it as much if each
+ * transaction has its own epoch, and so do two restarts.
+ */
+function provesAbort(init: NewEpoch, { frame, time, epoch, hasOwnEpoch }: Sending): boolean {
+  const { formerEpoch, blindSpots } = init
+  const fitsAbort = formerEpoch < 0 ? init.epoch === epoch + 2 : formerEpoch === epoch && init.epoch === epoch + 1
+  if (!fitsAbort || blindSpots?.hides(init.connection?.clientId, time, init.time) === true) return false
+  const wasDeferred = init.deferredAt > frame
+  return wasDeferred || (formerEpoch < 0 && !hasOwnEpoch && blindSpots?.hasSeam(time, init.time) !== true)
+}
+
+/** Whether lost packets, or the filter of a saved file, can hide an earlier attempt on the same connection. */
+function mayFollowUnseen({ connection, time }: EndAttempt, since: Micros): boolean {
   const during = <Gap extends { readonly from: Micros; readonly to: Micros }>(gaps: readonly Gap[] = []): Gap[] =>
     gaps.slice(
       bisect(0, gaps.length, (i) => gaps[i]!.to < since),
       bisect(0, gaps.length, (i) => gaps[i]!.from <= time),
     )
-  return connections.some(
-    ({ gaps, omitted }) => during(gaps).some(({ hidesFrames }) => hidesFrames) || during(omitted).some(mayHideEnd),
-  )
+  return during(connection?.gaps).some(({ hidesFrames }) => hidesFrames) || during(connection?.omitted).some(mayHideEnd)
 }

@@ -1,13 +1,18 @@
 /** Edits and completes the text of a filter. */
+import { capitalise } from '../../bytes/quantities.ts'
 import { listApis } from '../../catalog/apis.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import { knownFields, quoteFilterValue } from './filter-fields.ts'
 import { FILTER_KEYS, FILTER_WORDS, listStates } from './filter-terms.ts'
+import { ROW_NAMES } from './row-terms.ts'
+import { findValueEnd } from './shown-value.ts'
 
 /** Puts the text in parentheses if it has a top-level `||`. */
 function parenthesise(text: string): string {
   let depth = 0
-  for (const [token] of text.matchAll(/"[^"]*"|\|\||[()]/g)) {
+  const tokens = /\b(?:key|value) *[!=]?= *|"[^"]*"|\|\||[()]/g
+  for (let token; (token = tokens.exec(text)?.[0]);) {
+    if (/^[kv]/.test(token)) tokens.lastIndex = findValueEnd(text, tokens.lastIndex) ?? tokens.lastIndex
     if (token === '||' && depth === 0) return `(${text})`
     depth += token === '(' ? 1 : token === ')' ? -1 : 0
   }
@@ -59,7 +64,7 @@ export function completeFilter(typed: string, names: FilterNames, terms?: Filter
     .split(/[\s(|&]/)
     .at(-1)!
     .replace(/^-/, '')
-  const isInQuotes = typed.split('"').length % 2 === 0
+  const isInQuotes = typed.replace(/\\./g, '').split('"').length % 2 === 0
   if (part === '' || isInQuotes) return []
   const [, prefix = '', rest = part] = /^(\w+(?::|!?=))(.*)$/.exec(part) ?? []
   const candidates = prefix === '' ? (terms ?? listTerms()) : listValues(prefix, names)
@@ -78,9 +83,18 @@ const toExactName = (term: string): string =>
   term.replace(/^(topic|group|client|broker):(?=.)/i, (_, key: string) => `${key.toLowerCase()}=`)
 
 const listTerms = (): FilterNames => ({
-  filter: [...FILTER_WORDS, ...FILTER_KEYS.map((key) => `${key}:`), 'latency>', 'size>', 'time>'],
+  filter: [
+    ...FILTER_WORDS,
+    ...FILTER_KEYS.map((key) => `${key}:`),
+    ...ROW_NAMES.map((name) => `${name}=`),
+    'latency>',
+    'size>',
+    'time>',
+  ],
   API: listApis().map(({ name }) => name),
-  field: [...knownFields().values()].map(({ name }) => `${name}=`).sort((a, b) => a.length - b.length),
+  field: [...knownFields().values()]
+    .map(({ name }) => `${ROW_NAMES.includes(name) ? capitalise(name) : name}=`)
+    .sort((a, b) => a.length - b.length),
 })
 
 function listValues(prefix: string, names: FilterNames): FilterNames {

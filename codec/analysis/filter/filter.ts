@@ -13,7 +13,9 @@ import {
 } from './filter-terms.ts'
 import type { Exchange } from '../outcome.ts'
 import { TRANSACTION_MARKS } from '../records/record-marks.ts'
-import { containsTerm, MARK_TERMS } from './record-terms.ts'
+import { containsTerm, MARK_TERMS, RECORD_STATES } from './record-terms.ts'
+import { ROW_NAMES, rowTerm } from './row-terms.ts'
+import { findValueEnd, unquote } from './shown-value.ts'
 
 export type { Exchange, FilterTerm }
 export { latencyOf, waitOf } from '../outcome.ts'
@@ -35,9 +37,6 @@ export interface Filter {
   readonly usesFailures?: boolean
 }
 
-/** The `key:value` terms that only one caller has, such as the page of a log. Undefined for all others. */
-export type OwnTerms = (key: string, value: string) => FilterTerm | string | undefined
-
 const COSTS: readonly FilterTerm['needs'][] = ['list', 'facts', 'bytes']
 const MAX_DEPTH = 32
 
@@ -46,6 +45,8 @@ const OPERATOR = '(==|!=|<=|>=|=|<|>)'
 const COMPARISON = new RegExp(NAME + OPERATOR, 'iy')
 /** With a space on one side only, `records >1MB` is two terms. */
 const SPACED_COMPARISON = new RegExp(String.raw`${NAME}\s+${OPERATOR}\s+`, 'iy')
+/** What a row prints after a value that has a schema or a problem: `(avro, schema id 11)`. */
+const SCHEMA_NOTE = / \((?=avro|protobuf|fits |schema id |[a-z-]+, )[\w., -]+\)/y
 
 const matchesAll = (terms: readonly FilterTerm[], exchange: Exchange): boolean =>
   terms.every((term) => term.matches(exchange))
@@ -71,7 +72,6 @@ class Parser {
 
   constructor(
     readonly text: string,
-    readonly ownTerms?: OwnTerms,
     readonly findsEndings = false,
   ) {}
 
@@ -113,10 +113,8 @@ class Parser {
     const key = this.#eat(/([a-z]+):/iy)?.[1]?.toLowerCase()
     const { value, isQuoted } = this.#value()
     if (key === undefined) return isQuoted ? [containsTerm(value)] : this.#word(value)
-    if (key === 'is' && Object.hasOwn(MARK_TERMS, value)) return this.#mark(value)
+    if (key === 'is' && Object.hasOwn(RECORD_STATES, value)) return this.#mark(value)
     this.usesFailures ||= key === 'is' && value === 'failed'
-    const own = this.ownTerms?.(key, value)
-    if (own !== undefined) return value === '' ? [] : asTerms(own)
     if (value === '' && !isQuoted) return isFilterKey(key) ? [] : this.#word(`${key}:`)
     const api = key === 'api' ? getApi(/^\d+$/.test(value) ? Number(value) : value) : undefined
     return api?.apiKey ?? asTerms(keyedTerm(key, value, isQuoted))
@@ -145,13 +143,48 @@ class Parser {
 
   #mark(name: string): FilterTerm[] {
     this.usesTransactions ||= Object.hasOwn(TRANSACTION_MARKS, name)
-    const term = MARK_TERMS[name]!()
+    const term = RECORD_STATES[name]!()
     return [this.findsEndings ? orEnding(name, term) : term]
   }
 
   #comparison(name: string, operator: Operator, start: number): FilterTerm[] | string {
+    if (ROW_NAMES.includes(name)) return this.#rowComparison(name, operator, start)
     const { value, isQuoted } = this.#value()
-    if (value === '' && !isQuoted) return []
+    return value === '' && !isQuoted ? [] : this.#exchangeComparison(name, operator, value, isQuoted, start)
+  }
+
+  /** Among records, it compares only the record's own. An exchange also matches by a protocol field of that name. */
+  #rowComparison(name: string, operator: Operator, start: number): FilterTerm[] | string {
+    const from = this.#at
+    const end = findValueEnd(this.text, from)
+    this.#at = end ?? from
+    // A word can start with a bracket.
+    if (this.text[from] !== '"') this.#unquotedValue()
+    const shown = this.text.slice(from, this.#at)
+    if (shown === '') return []
+    const own = rowTerm(name, operator, shown)
+    if (typeof own === 'string') return own
+    const quoted = unquote(shown)
+    const fields = this.#exchangeComparison(name, operator, quoted ?? shown, quoted !== undefined, start)
+    if (typeof fields === 'string') return fields
+    if (own.needs === 'list')
+      this.hint ??= `${name}${operator} compares only protocol fields. For a record's ${name}, use = or !=.`
+    this.#eat(SCHEMA_NOTE)
+    return [
+      {
+        needs: 'bytes',
+        matches: (exchange) => own.matches(exchange) || (!exchange.record && matchesAll(fields, exchange)),
+      },
+    ]
+  }
+
+  #exchangeComparison(
+    name: string,
+    operator: Operator,
+    value: string,
+    isQuoted: boolean,
+    start: number,
+  ): FilterTerm[] | string {
     const terms = isProperty(name)
       ? asTerms(propertyTerm(name, operator, value))
       : fieldTerms(name, operator, value, isQuoted)
@@ -169,8 +202,11 @@ class Parser {
   #value(): { readonly value: string; readonly isQuoted: boolean } {
     const quoted = this.#eat(/"((?:[^"]|"")*)"?/y)?.[1]
     if (quoted !== undefined) return { value: quoted.replaceAll('""', '"'), isQuoted: true }
-    const [value] = this.#eat(this.#depth > 0 ? /(?:(?!\|\||&&)[^\s)])*/y : /(?:(?!\|\||&&)\S)*/y)!
-    return { value, isQuoted: false }
+    return { value: this.#unquotedValue(), isQuoted: false }
+  }
+
+  #unquotedValue(): string {
+    return this.#eat(this.#depth > 0 ? /(?:(?!\|\||&&)[^\s)])*/y : /(?:(?!\|\||&&)\S)*/y)![0]
   }
 
   #eat(pattern: RegExp): RegExpExecArray | undefined {
@@ -189,11 +225,11 @@ export function parseFilter(text: string): Filter {
 }
 
 /** With `findsEndings`, `commit`, `abort` and their marks also find an EndTxn. */
-export function parseFilterWith(text: string, ownTerms?: OwnTerms, findsEndings?: boolean): Filter {
-  const parser = new Parser(text, ownTerms, findsEndings)
+export function parseFilterWith(text: string, findsEndings?: boolean): Filter {
+  const parser = new Parser(text, findsEndings)
   const terms = parser.alternatives()
   const { problem, hint, hasBareWord, usesTransactions, usesFailures } = parser
-  const usesTopics = /\btopic\s*[:=!]/i.test(text) || terms.some((term) => term.word !== undefined)
+  const usesTopics = /\b(?:topic\s*[:=!]|log:)/i.test(text) || terms.some((term) => term.word !== undefined)
   return {
     terms,
     ...(hasBareWord && { hasBareWord }),

@@ -13,9 +13,9 @@ import type { FilterTerm } from './filter-terms.ts'
 import { type Exchange, firstFrameOf } from '../outcome.ts'
 import { decodeHeaderValue } from '../records/header-value.ts'
 import type { BatchContext, ListedRecord } from '../records/listed-record.ts'
-import { isTombstone, TRANSACTION_MARKS } from '../records/record-marks.ts'
+import { isMarker, isTombstone, TRANSACTION_MARKS } from '../records/record-marks.ts'
 import type { RecordNotes } from './record-notes.ts'
-import { type RecordFrame, toRecordFrame } from '../records/record-frame.ts'
+import { type RecordFrame, toRecordFrame } from '../facts/record-frame.ts'
 import { type BatchTests, type BytesTest, RecordReader } from '../records/record-reader.ts'
 
 interface RecordTest extends BatchTests {
@@ -50,12 +50,12 @@ function someRecord(exchange: Exchange, test: RecordTest, decodes: boolean): boo
   return exchange.record ? test(exchange.record) : (exchange.someRecord ?? searchAlone(exchange))(test, decodes)
 }
 
-const recordsTerm = (test: RecordTest, decodes = false): FilterTerm => ({
+export const recordsTerm = (test: RecordTest, decodes = false): FilterTerm => ({
   needs: 'bytes',
   matches: (exchange) => someRecord(exchange, test, decodes),
 })
 
-const batchTerm = (matches: (batch: BatchContext) => boolean): FilterTerm =>
+export const batchTerm = (matches: (batch: BatchContext) => boolean): FilterTerm =>
   recordsTerm(Object.assign(({ batch }: ListedRecord) => matches(batch), { mayMatchBatch: matches }))
 
 /** The marks of a row that are terms, as bare words and after `is:`. */
@@ -64,6 +64,15 @@ export const MARK_TERMS: Readonly<Record<string, () => FilterTerm>> = {
   committed: () => batchTerm(TRANSACTION_MARKS.committed),
   tombstone: () => recordsTerm(isTombstone),
 }
+
+/** The values of `is:` for records. As bare words, `marker` and `open` would change the meaning of a search. */
+export const RECORD_STATES: Readonly<Record<string, () => FilterTerm>> = {
+  ...MARK_TERMS,
+  marker: () => recordsTerm(Object.assign((record: ListedRecord) => isMarker(record), { mayMatchBatch: isControl })),
+  open: () => batchTerm(TRANSACTION_MARKS.open),
+}
+
+const isControl = (batch: BatchContext): boolean => batch.isControl
 
 /** The group or transactional id in the key of a coordinator's record. */
 function groupOf({ key }: ListedRecord): string | undefined {

@@ -1,6 +1,6 @@
 /** Holds exchanges back, in order, while their records wait for the end of a transaction. For input that is read only once. */
 import { isOverdue } from '../exchanges.ts'
-import type { RecordFrame } from '../records/record-frame.ts'
+import type { RecordFrame } from '../facts/record-frame.ts'
 import type { RecordReader } from '../records/record-reader.ts'
 import type { RecordNotes } from './record-notes.ts'
 

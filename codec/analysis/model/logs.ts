@@ -1,13 +1,10 @@
 /** Fills each partition's index of batches from Produce exchanges, fetches and log segments. Only where history is kept. */
-import type { Long } from '../../bytes/numbers.ts'
 import { API } from '../../catalog/api-keys.ts'
-import { baseOffsetOfFile, isSnapshotFile, specOf } from '../../conversation/listed-spec.ts'
+import { baseOffsetOfFile, isSnapshotFile } from '../../conversation/listed-spec.ts'
 import { parseOffsetCheckpoint } from '../../conversation/offset-checkpoint.ts'
-import { setBounded } from '../../conversation/bounded-collections.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { listBatches, listRecords, type PlainRecord } from '../../records/walk-records.ts'
 import { PartitionRow } from '../facts/partition-rows.ts'
-import { FrameScanner } from '../facts/scan-frame.ts'
 import { controlTypeOf } from '../facts/transaction-endings.ts'
 import { BatchIndex, type BatchKind, type IndexedBatch } from './batch-index.ts'
 import { Observed } from './observed.ts'
@@ -19,16 +16,10 @@ import type { Write } from './writes.ts'
 
 /** In a longer batch, only the number of removed offsets is kept. */
 const MAX_MASKED_SPAN = 30
-const MAX_UNDECIDED = 100_000
 
 export function recordsOf({ bytes, start, size }: BatchCursor): PlainRecord[] {
   const [batch] = listBatches(bytes.subarray(start, start + size))
   return batch ? [...listRecords(batch)] : []
-}
-
-interface Undecided {
-  readonly batches: { readonly index: BatchIndex; readonly offset: number }[]
-  hasAskedToCommit: boolean
 }
 
 export class Logs {
@@ -38,15 +29,16 @@ export class Logs {
   readonly #checkpoints = new Map<string, Observed<number> | null>()
   readonly #files = new WeakMap<Session, { partition: Partition; end: number; frame: number }>()
   readonly #unnamed = new UnnamedPartitions((file, count) => (count > 1 ? `${file} and ${count - 1} more` : file))
-  /** By cluster and producer id: the batches of its open transaction, and whether it has asked to commit them. */
-  readonly #undecided = new Map<string, Undecided>()
   readonly #batches = new BatchCursor()
-  readonly #scanner = new FrameScanner()
 
   constructor(private readonly partitions: Partitions) {}
 
   /** A produced batch has base offset 0; the response has the real one. */
-  takeStored(frame: SeenFrame, { partition, records, producerId, start }: Write, offset: number): void {
+  takeStored(
+    frame: SeenFrame,
+    { partition, records, producerId, epoch, sequence, start }: Write,
+    offset: number,
+  ): void {
     if (offset < 0 || records === 0) return
     const index = indexOf(frame, partition)
     const kind = frame.asked!.facts.groups.length > 0 ? 'transactional' : 'data'
@@ -57,51 +49,19 @@ export class Logs {
       mask: -1,
       kind,
       producerId,
+      epoch,
+      sequence,
       frame: frame.index,
       start,
     }
     if (offset < (partition.acknowledged?.truncatedEnd ?? -1)) index.replace(batch)
     else index.add(batch)
-    if (kind === 'data') return
-    const key = this.#keyOf(producerId)
-    if (!this.#undecided.has(key)) setBounded(this.#undecided, key, { batches: [], hasAskedToCommit: false })
-    const { batches } = this.#undecided.get(key)!
-    if (batches.length < MAX_UNDECIDED) batches.push({ index, offset })
-  }
-
-  askToCommit(producerId: Long): void {
-    const undecided = this.#undecided.get(this.#keyOf(producerId))
-    if (undecided) undecided.hasAskedToCommit = true
-  }
-
-  /** A new epoch aborts what is open, but a commit can have succeeded despite its error. */
-  endTransaction(frame: number, producerId: Long, by: 'commit' | 'abort' | 'epoch'): void {
-    const { batches = [], hasAskedToCommit } = this.#undecided.get(this.#keyOf(producerId)) ?? {}
-    this.#undecided.delete(this.#keyOf(producerId))
-    if (by === 'epoch' && hasAskedToCommit === true) return
-    for (const { index, offset } of batches) index.end(offset, frame, by !== 'commit')
   }
 
   /** A Fetch or ShareFetch response. */
   takeFetched(frame: SeenFrame): void {
-    const { list, index, bytes, details, asked } = frame
-    let scanned
-    for (const [i, row] of details.rows.entries()) {
-      if (row.start === row.end) continue
-      const partition = this.partitions.of(row)
-      this.#indexBatches(frame, partition, row, Infinity)
-      if (asked?.facts.isReadCommitted !== true || !this.#hasTransactions(bytes, row)) continue
-      scanned ??= this.#scanner.scan(bytes, specOf(list, index, bytes))
-      // As a consumer does: a producer's records are aborted from the listed offset up to its next marker.
-      let aborted = scanned?.partitions[i]?.aborted ?? []
-      for (const batch = this.#batches.open(bytes, row.start, row.end); batch.next() && !batch.isTruncated;) {
-        if (!batch.isTransactional) continue
-        const { producerId, lastOffset } = batch
-        const others = aborted.filter((one) => one.producerId !== producerId || one.firstOffset > lastOffset)
-        if (batch.isControl) aborted = others
-        else partition.batches?.end(batch.baseOffset, index, others.length < aborted.length)
-      }
-    }
+    for (const row of frame.details.rows)
+      if (row.start !== row.end) this.#indexBatches(frame, this.partitions.of(row), row, Infinity)
   }
 
   takeSegment(frame: SeenFrame): void {
@@ -122,7 +82,6 @@ export class Logs {
     // After bytes that could not be read, a gap proves nothing.
     file.end = this.#indexBatches(frame, file.partition, row, file.frame === index - 1 ? file.end : Infinity)
     file.frame = index
-    if (file.partition.batches) file.partition.batches.lostOffsets = session.connection.lostOffsets
     // The model knows no partition for a segment without its folder.
     if (file.partition.index < 0 && file.end < Infinity) file.partition.logEndOffset.infer(file.end, frame, '')
     if (file.partition.batches && name.includes('.log')) this.inFiles.add(file.partition)
@@ -148,23 +107,13 @@ export class Logs {
     return this.inFiles.has(partition) ? (this.#checkpoints.get(partition.name) ?? undefined) : undefined
   }
 
-  #keyOf(producerId: Long): string {
-    const { clusters } = this.partitions
-    return `${clusters.of(clusters.connection)} ${producerId}`
-  }
-
-  #hasTransactions(bytes: Uint8Array, { start, end }: PartitionRow): boolean {
-    for (const batch = this.#batches.open(bytes, start, end); batch.next();) if (batch.isTransactional) return true
-    return false
-  }
-
   /** `end` is the offset after the batch that came directly before, or Infinity. Returns the same for the next. */
   #indexBatches(seen: SeenFrame, partition: Partition, row: PartitionRow, end: number): number {
     const { index: frame, apiKey } = seen
     let isEmpty = true
     for (const batch = this.#batches.open(seen.bytes, row.start, row.end); batch.next();) {
       if (batch.isTruncated) return Infinity
-      const { start, producerId, lastOffset } = batch
+      const { start, producerId, producerEpoch: epoch, baseSequence: sequence, lastOffset } = batch
       const isWrapper = batch.isLegacy && batch.isCompressed
       const isThinned = batch.count <= lastOffset - batch.baseOffset && lastOffset - batch.baseOffset < MAX_MASKED_SPAN
       const listed = isWrapper || isThinned || batch.isControl ? recordsOf(batch) : []
@@ -175,10 +124,22 @@ export class Logs {
       const hasMask = isThinned && listed.length === records
       const mask = hasMask ? listed.reduce((bits, one) => bits | (1 << (Number(one.offset) - offset)), 0) : -1
       const index = indexOf(seen, partition)
+      const own = {
+        offset,
+        span,
+        records,
+        mask,
+        kind: kindOf(batch, listed),
+        producerId,
+        epoch,
+        sequence,
+        frame,
+        start,
+      }
       // A broker leaves out batches that a share consumer must not get.
       if (offset > end && apiKey !== API.ShareFetch && !(isWrapper && listed.length === 0))
-        index.add({ offset: end, span: offset - end, records: 0, mask, kind: 'removed', producerId: -1, frame, start })
-      index.add({ offset, span, records, mask, kind: kindOf(batch, listed), producerId, frame, start })
+        index.add({ ...own, offset: end, span: offset - end, records: 0, kind: 'removed', producerId: -1 })
+      index.add(own)
       end = lastOffset + 1
       isEmpty = false
     }
@@ -186,8 +147,9 @@ export class Logs {
   }
 }
 
-function indexOf({ history }: SeenFrame, partition: Partition): BatchIndex {
+function indexOf({ history, session }: SeenFrame, partition: Partition): BatchIndex {
   if (!partition.batches) history?.add((partition.batches = new BatchIndex()))
+  partition.batches!.connection = session.connection
   return partition.batches!
 }
 

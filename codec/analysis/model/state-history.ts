@@ -5,9 +5,9 @@
 import { toLong } from '../../bytes/numbers.ts'
 import { bisect } from '../../bytes/bisect.ts'
 import { API } from '../../catalog/api-keys.ts'
-import { bodyOf } from '../../conversation/message-body.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
-import { METADATA_TOPIC } from '../facts/topic-index.ts'
+import { METADATA_TOPIC, type TopicIndex } from '../facts/topic-index.ts'
+import { TransactionEndings } from '../facts/transaction-endings.ts'
 import type { Brokers } from './brokers.ts'
 import { Logs } from './logs.ts'
 import { Observed } from './observed.ts'
@@ -29,6 +29,7 @@ const MAX_SUBJECTS = 24
 
 export class StateHistory {
   readonly logs: Logs
+  readonly endings: TransactionEndings
   readonly replicated: Replicated
   readonly producers: Producers
   readonly quorum = new Quorum()
@@ -43,7 +44,9 @@ export class StateHistory {
     private readonly partitions: Partitions,
     private readonly transactions: Transactions,
     private readonly brokers: Brokers,
+    topics: TopicIndex,
   ) {
+    this.endings = new TransactionEndings(topics)
     this.logs = new Logs(partitions)
     this.producers = new Producers(partitions.clusters)
     this.replicated = new Replicated(partitions)
@@ -64,6 +67,7 @@ export class StateHistory {
     const count = this.#countUpTo(frame - 1)
     this.#frames.splice(0, count)
     this.#subjects.splice(0, count)
+    this.endings.dropBefore(frame)
   }
 
   /** Consumes a frame that is not a known message. Only a segment's batches and a broker's text files matter. */
@@ -148,26 +152,18 @@ export class StateHistory {
   #handleTransaction(frame: SeenFrame): void {
     const { apiKey, asked, index, request, facts } = frame
     const isDone = index !== request && facts.errors.length === 0
-    const { markers = [], producerId = -1n, committed } = (asked?.body ?? {}) as Partial<Markers & Ending>
+    const { markers = [] } = (asked?.body ?? {}) as Partial<Markers>
     const names = asked?.facts.groups ?? []
     for (const name of apiKey === API.AddPartitionsToTxn ? names : names.slice(0, 1))
       this.#addSubject(this.transactions.all.get(name))
     for (const marker of markers) {
-      const transaction = this.transactions.byProducerId.get(toLong(marker.producerId))
-      this.#addSubject(transaction)
-      // The producer may have begun its next transaction by now.
-      if (isDone && transaction?.state.value !== 'Ongoing')
-        this.logs.endTransaction(index, toLong(marker.producerId), marker.transactionResult ? 'commit' : 'abort')
+      this.#addSubject(this.transactions.byProducerId.get(toLong(marker.producerId)))
       for (const { name, partitionIndexes } of marker.topics)
         for (const partition of partitionIndexes)
           this.#addSubject(this.partitions.named(name, partition, this.partitions.clusters.current))
     }
-    if (index === request && committed === true) this.logs.askToCommit(toLong(producerId))
-    const isEndTxn = apiKey === API.EndTxn && committed !== undefined
-    if (!isDone || !(isEndTxn || apiKey === API.InitProducerId)) return
-    const ended = isEndTxn ? producerId : (bodyOf<Ending>(frame).producerId ?? -1n)
-    this.logs.endTransaction(index, toLong(ended), !isEndTxn ? 'epoch' : committed ? 'commit' : 'abort')
-    this.#addSubject(this.producers.takeEpoch(frame))
+    const isEndTxn = apiKey === API.EndTxn && asked?.body !== undefined
+    if (isDone && (isEndTxn || apiKey === API.InitProducerId)) this.#addSubject(this.producers.takeEpoch(frame))
   }
 
   #addSubject(subject: StateSubject | undefined): void {
@@ -182,10 +178,4 @@ export class StateHistory {
   #countUpTo(frame: number): number {
     return bisect(0, this.#frames.length, (i) => this.#frames[i]! <= frame)
   }
-}
-
-/** The fields of an EndTxn request, or of an InitProducerId response, that say whose transaction ends and how. */
-interface Ending {
-  readonly producerId: bigint
-  readonly committed: boolean
 }

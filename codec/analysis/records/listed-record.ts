@@ -32,6 +32,8 @@ export interface BatchContext {
   readonly isAborted: boolean
   /** Undefined for records outside a transaction, for control records and for rejected ones. */
   readonly transaction: 'committed' | 'aborted' | 'unknown' | undefined
+  /** @internal Whether its transaction is unknown, and nothing in the input suggests that it has ended. */
+  readonly isOpen?: boolean
   readonly hasWrongCrc: boolean
   /** Whether the end of the batch is missing. */
   readonly isTruncated: boolean

@@ -7,7 +7,12 @@ import type { BatchContext, ListedRecord } from './listed-record.ts'
 export const TRANSACTION_MARKS = {
   aborted: ({ isAborted }: BatchContext): boolean => isAborted,
   committed: ({ transaction }: BatchContext): boolean => transaction === 'committed',
+  open: ({ isOpen }: BatchContext): boolean => isOpen === true,
 }
+
+/** The control record that ends a transaction. */
+export const isMarker = ({ batch, raw }: ListedRecord): boolean =>
+  batch.isControl && ['commit', 'abort'].includes(controlTypeOf(raw.key))
 
 export const isTombstone = (record: ListedRecord): boolean =>
   !record.batch.isControl && record.raw.value === null && !record.isUnknown('value')

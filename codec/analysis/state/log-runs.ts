@@ -1,14 +1,14 @@
 /**
  * A partition's log as it was known after a frame: runs of offsets without gaps or overlaps, each with its kind. A log can
- * have millions, so they are columns. One walk from the last batch to the first makes them, because a batch's fate is decided
- * by what follows it.
+ * have millions, so they are columns. One walk from the last batch to the first makes them.
  */
 import type { Long } from '../../bytes/numbers.ts'
 import { bisect } from '../../bytes/bisect.ts'
 import { API } from '../../catalog/api-keys.ts'
-import type { FrameList } from '../../conversation/frame-list.ts'
-import { BATCH_KINDS, type BatchIndex, COLUMN, COLUMNS, MAX_BLOCK_ROWS } from '../model/batch-index.ts'
-import { hasLossBetween } from '../../conversation/lost-offsets.ts'
+import { toSending, type TransactionalBatch, type TransactionJudge } from '../facts/transaction-endings.ts'
+import { BATCH_KINDS, COLUMN, COLUMNS, MAX_BLOCK_ROWS } from '../model/batch-index.ts'
+import type { ClusterModel } from '../model/model.ts'
+import type { Partition } from '../model/partitions.ts'
 
 /**
  * `committed`, `aborted`, `open` and `undecided` are records of a transaction; the last means that its end was not seen.
@@ -22,12 +22,12 @@ export type RunKind = (typeof RUN_KINDS)[number]
 
 const CODES = Object.fromEntries(RUN_KINDS.map((kind, code) => [kind, code])) as Readonly<Record<RunKind, number>>
 const CODE_OF_BATCH = BATCH_KINDS.map((kind) => (kind === 'transactional' ? CODES.open : CODES[kind]))
+const CODE_OF_STATE = { ...CODES, hidden: CODES.undecided, unproven: CODES.undecided }
 
-export interface LogBounds {
+interface LogBounds {
   /** The offsets to cover even without batches; undefined if unknown. */
-  readonly first: number | undefined
-  readonly end: number | undefined
-  readonly lastStableOffset: number | undefined
+  readonly first?: number | undefined
+  readonly end?: number | undefined
 }
 
 const RUN_BYTES = 17
@@ -48,8 +48,14 @@ export class LogRuns {
   /** The block and row of its batch, or -1. */
   readonly #rows: Int32Array
   readonly #blocks: readonly (readonly number[])[]
+  readonly #model: ClusterModel
+  readonly #judge: TransactionJudge
 
-  constructor(list: FrameList, index: BatchIndex | undefined, last: number, bounds: LogBounds) {
+  constructor(model: ClusterModel, partition: Partition, last: number, bounds: LogBounds = {}) {
+    const index = partition.batches
+    this.#model = model
+    const name = { topic: { name: partition.topic.name }, partition: partition.index }
+    this.#judge = model.states!.endings.createJudge(index?.connection, name)
     const blocks = (this.#blocks = index?.blocks ?? [])
     this.from = this.to = 2 * (index?.size ?? 0) + 1
     const length = this.to + 1
@@ -59,9 +65,6 @@ export class LogRuns {
     this.#rows = new Int32Array(scratch, 12 * length, this.to)
     this.kinds = new Uint8Array(scratch, 16 * length, this.to)
     firsts[this.to] = bounds.end ?? -1
-    /** By producer id: its next marker, and how many gaps there were by then. */
-    const markers = new Map<Long, { readonly code: number; readonly gaps: number }>()
-    let gaps = 0
     let newest = -1
     let newestFrame = -1
     for (let b = blocks.length - 1; b >= 0; b--) {
@@ -75,26 +78,10 @@ export class LogRuns {
         while (this.from < this.to && end > firsts[this.from]! && this.column(this.from, 'frame') < frame) this.from++
         if (this.from === this.to && end > firsts[this.to]!) firsts[this.to] = end
         if (first >= firsts[this.from]!) continue
-        if (end < firsts[this.from]!) {
-          this.#prepend(end, CODES.unseen, -1)
-          gaps++
-        }
-        let code = CODE_OF_BATCH[block[at + COLUMN.kind]!]!
-        const producerId: Long = block[at + COLUMN.producerId]!
-        if (code === CODES.commit || code === CODES.abort)
-          markers.set(producerId, { code: code === CODES.commit ? CODES.committed : CODES.aborted, gaps })
-        else if (code === CODES.open) {
-          const marker = markers.get(producerId)
-          const ending = block[at + COLUMN.ending]!
-          // Among offsets that were not seen, there can be another marker.
-          if (marker?.gaps === gaps) code = marker.code
-          else if (ending >= 0 && ending < 2 * (last + 1)) code = ending % 2 === 1 ? CODES.aborted : CODES.committed
-          else if (marker || first < (bounds.lastStableOffset ?? -1)) code = CODES.undecided
-          else if (hasLossBetween(index?.lostOffsets, first)) code = CODES.undecided
-          else if (gaps > 0 && bounds.lastStableOffset === undefined && list.apiKey(frame) !== API.Produce)
-            code = CODES.undecided
-        }
+        if (end < firsts[this.from]!) this.#prepend(end, CODES.unseen, -1)
+        const code = CODE_OF_BATCH[block[at + COLUMN.kind]!]!
         this.#prepend(first, code, b * MAX_BLOCK_ROWS + at / COLUMNS)
+        if (code === CODES.open) this.kinds[this.from] = CODE_OF_STATE[this.#judge(this.#batchOf(this.from), last)]
         this.records[this.from] = block[at + COLUMN.records]!
         if (frame <= newestFrame) continue
         newest = this.from
@@ -112,6 +99,28 @@ export class LogRuns {
 
   producerIdOf(run: number): Long {
     return this.#read(run, 'producerId')
+  }
+
+  /** The first frame that showed how a run's transaction ended; -1 if it has no outcome. */
+  findDecidingFrame(run: number, last: number): number {
+    const kind = RUN_KINDS[this.kinds[run]!]
+    if (kind !== 'committed' && kind !== 'aborted') return -1
+    const batch = this.#batchOf(run)
+    return bisect(0, Math.min(last, this.#model.list.length), (frame) => this.#judge(batch, frame) !== kind)
+  }
+
+  #batchOf(run: number): TransactionalBatch {
+    const { list } = this.#model
+    const [frame, epoch] = [this.#read(run, 'frame'), this.#read(run, 'epoch')]
+    const request = list.apiKey(frame) === API.Produce ? list.partner(frame) : -1
+    return {
+      producerId: this.producerIdOf(run),
+      epoch,
+      sequence: this.#read(run, 'sequence'),
+      offset: this.#read(run, 'offset'),
+      span: this.#read(run, 'span'),
+      sending: request < list.first ? undefined : toSending(list, request, epoch),
+    }
   }
 
   #read(run: number, name: keyof typeof COLUMN): number {

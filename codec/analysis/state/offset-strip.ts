@@ -123,11 +123,10 @@ export function describeStrip(
   ])
   const positions = valuesOf(consumers.map(({ position, committed }) => position ?? committed))
   const known = [...valuesOf([logStartOffset]), ...ends, ...positions]
-  const runs = new LogRuns(model.list, partition.batches, step.last, {
+  const runs = new LogRuns(model, partition, step.last, {
     first: known.length === 0 ? undefined : Math.min(...known),
     // A consumer can request an offset that does not exist, so positions do not extend the log.
     end: ends.length === 0 ? undefined : Math.max(...ends),
-    lastStableOffset: lastStableOffset?.value,
   })
   return {
     ...view,

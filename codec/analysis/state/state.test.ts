@@ -158,7 +158,7 @@ it('draws the log of these transactions, and does not guess markers before they 
       "Produce< leader 2 end *3 hw ? lso ?; 0 committed, 1 unseen, *2 open",
       "EndTxn< leader 2 end 3 hw ? lso ?; 0 committed, 1 unseen, *2 aborted",
       "Produce< leader 2 end *5 hw ? lso ?; 0 committed, 1 unseen, 2 aborted, 3 unseen, *4 open",
-      "WriteTxnMarkers< leader 2 end 5 hw ? lso ?; 0 committed, 1 unseen, 2 aborted, 3 unseen, *4 aborted",
+      "WriteTxnMarkers> leader 2 end 5 hw ? lso ?; 0 committed, 1 unseen, 2 aborted, 3 unseen, *4 aborted",
       "Fetch> leader 2 end 5 hw ? lso ?; 0 committed, 1 unseen, 2 aborted, 3 unseen, 4 aborted; auditor at *0 committed ?",
       "Fetch< leader 2 end *6 hw *6 lso *6; 0 committed, *1 commit, 2 aborted, *3 abort, 4 aborted, *5 abort; auditor at *6 committed ?",
       "OffsetCommit< leader 2 end 6 hw 6 lso 6; 0 committed, 1 commit, 2 aborted, 3 abort, 4 aborted, 5 abort; auditor at 6 committed *6",

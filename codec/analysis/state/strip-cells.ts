@@ -91,7 +91,7 @@ function toCell(runs: LogRuns, step: StateStep, from: number, to: number): Strip
   const cell = { first: firsts[from]!, end: firsts[to]!, holds, batches, location: undefined, producerId: undefined }
   if (to - from > 1) return { ...cell, kind: 'fold', isChanged: false }
   const [frame, producerId] = [runs.column(from, 'frame'), runs.producerIdOf(from)]
-  const isChanged = step.has(frame) || step.has(Math.floor(runs.column(from, 'ending') / 2))
+  const isChanged = step.has(frame) || step.has(runs.findDecidingFrame(from, step.last))
   if (batches === 0) return { ...cell, kind: RUN_KINDS[kinds[from]!]!, isChanged }
   const { list } = step
   const source = list.apiKey(frame) === API.Produce ? list.partner(frame) : frame

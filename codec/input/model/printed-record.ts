@@ -1,4 +1,5 @@
 /** What a tool's output says about a record. */
+import type { Long } from '../../bytes/numbers.ts'
 import { ASTERISK, type Secrecy } from '../../layout/secrets.ts'
 import { ALL_ROWS, type SecretMark } from '../../nested/secrets/echoed-secrets.ts'
 import type { RecordHeader } from '../../records/value.ts'
@@ -20,6 +21,21 @@ export type PrintedNote =
   | 'joined-lines'
   | 'header-names'
 
+/** What kafka-dump-log says about a record's batch. */
+export interface DumpedBatch {
+  /** The path of its segment, if the dump names it. */
+  readonly file: string | undefined
+  /** Its first offset, and the one after its last. With its positions, they cover any empty batches before it. */
+  readonly first: Long
+  readonly end: Long
+  /** Where it begins and ends in the segment; NaN if unknown. */
+  readonly position: number
+  readonly endPosition: number
+  /** The producer id, if it is part of a transaction. */
+  readonly transaction: Long | undefined
+  readonly hasWrongCrc: boolean
+}
+
 /** A record as a tool printed it. What the tool left out is null. Numbers beyond 2^53 are bigint. */
 export interface PrintedRecord {
   readonly topic: string | null
@@ -31,6 +47,10 @@ export interface PrintedRecord {
   readonly value: Uint8Array | null
   readonly headers: readonly RecordHeader[]
   readonly caveats: { readonly key?: PartCaveat | undefined; readonly value?: PartCaveat | undefined }
+  /** @internal */
+  readonly batch?: DumpedBatch | undefined
+  /** @internal */
+  readonly isControl?: boolean
   /** @internal */
   readonly note?: PrintedNote
   /**

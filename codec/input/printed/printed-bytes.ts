@@ -56,6 +56,11 @@ export function readPrintedBytes(
     return bytes && { sink: bytes }
   }
   const sink = new ByteSink(source, end - start)
+  if (literal.bytes) {
+    sink.append(literal.bytes)
+    sink.locate(start, end)
+    return { sink }
+  }
   if (kind !== 'string') {
     pushCharacters(text, start, end, sink)
     return { sink, caveat: 'deserialized' }

@@ -1,6 +1,6 @@
 /** Parses JSON and Python's repr into a tree of text ranges. JSON.parse would lose those ranges, long integers and raw bytes. */
 import type { Range } from '../../bytes/range.ts'
-import type { PrintedNote } from '../model/printed-record.ts'
+import type { PrintedNote, PrintedRecord } from '../model/printed-record.ts'
 import { skipSpace, trimEnd } from '../model/source-text.ts'
 
 export interface LiteralMember {
@@ -20,8 +20,12 @@ export interface Literal extends Range {
   readonly members: readonly LiteralMember[]
   /** Truncated or malformed. Parsing stopped at `end`, and the last member can be broken too. */
   readonly isBroken?: boolean
+  /** The bytes that a `word` describes, such as the key of a control record by its type. */
+  readonly bytes?: Uint8Array
   /** For a record: what its parser had to guess or leave out. */
   readonly note?: PrintedNote | undefined
+  /** For a record of kafka-dump-log: what it says besides key and value. */
+  readonly dumped?: Pick<PrintedRecord, 'batch' | 'isControl'>
 }
 
 const MAX_DEPTH = 200

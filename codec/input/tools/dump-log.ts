@@ -1,13 +1,15 @@
 /** Parses the records of `kafka-dump-log --print-data-log`. Key and payload are not quoted, so their sizes say where they end. */
-import type { PrintedRecord } from '../model/printed-record.ts'
-import { SourceText } from '../model/source-text.ts'
+import type { Range } from '../../bytes/range.ts'
+import type { DumpedBatch, PrintedRecord } from '../model/printed-record.ts'
+import type { SourceText } from '../model/source-text.ts'
 import { findSizedEnd } from '../printed/java-record.ts'
 import { createLeaf, type Literal, type LiteralMember, matchAt } from '../strings/literal.ts'
+import { BatchLines, hasOffset, parseControl } from './dump-batches.ts'
 
-/** A record, or the path of the file that follows, in which the folder names topic and partition. */
-const START = /\boffset: \d+ (?=(?:position|isValid|CreateTime|LogAppendTime|NoTimestampType): )|^Dumping .*/gm
-const FILE_LINE = /^Dumping .*/gm
-const FIELD = /(?!key:|payload:)(\w{1,30}): (\[[^\]\n]*\]|\S+) ?/y
+/** A record, a batch, or the path of the file that follows, in which the folder names topic and partition. */
+const START =
+  /\boffset: \d+ (?=(?:position|isValid|CreateTime|LogAppendTime|NoTimestampType): )|\bbaseOffset: \d+ lastOffset: [^|\n]*|^Dumping .*/gm
+const FIELD = /(?!key:|payload:|LeaderChange:|endTxnMarker:|controlType:)(\w{1,30}): (\[[^\]\n]*\]|\S+) ?/y
 const FOLDER = /([\w.-]+)-(\d+)[\\/]\d{20}\.log/d
 /** What can follow a payload. */
 const NEXT_ENTRY = /\r?\n(?:\| |baseOffset: |offset: |Dumping |Found \d|Non-consecutive |\s*(?:\n|$))|$/g
@@ -21,37 +23,74 @@ const NAMES: Readonly<Record<string, string>> = {
   payloadsize: 'serialized_value_size',
 }
 
-/** None if the dump was made without `--print-data-log`. Transaction markers are left out. */
+/** None if the dump was made without `--print-data-log`. */
 export function parseDumpLog({ text }: SourceText): Literal[] {
   if (!/ (?:value[sS]|payloads)ize: -?\d/.test(text)) return []
-  const records: Literal[] = []
-  let folder: LiteralMember[] = []
-  START.lastIndex = 0
-  for (let start; (start = START.exec(text));) {
-    if (start[0].startsWith('Dumping')) {
-      folder = parseFolder(start[0], start.index)
-      continue
-    }
-    const record = parseRecord(text, start.index, folder)
-    if (!record) continue
-    records.push(record)
-    START.lastIndex = record.end
-  }
-  return records.some(({ members }) => members.some(({ value }) => value.kind === 'printed')) ? records : []
+  const { records } = readDump(text)
+  const hasContent = ({ members }: Literal): boolean => members.some(({ value }) => value.kind === 'printed')
+  const isMarkersOnly = records.some(({ dumped }) => dumped?.isControl) && records.every(({ isBroken }) => !isBroken)
+  return isMarkersOnly || records.some(hasContent) ? records : []
 }
 
-export type DumpedPartition = Pick<PrintedRecord, 'topic' | 'partition'>
+/** Where a dump stands after a section of its text. */
+export interface DumpPlace extends Pick<PrintedRecord, 'topic' | 'partition'> {
+  readonly file: string | undefined
+  readonly batch: DumpedBatch | undefined
+}
 
-/** How many records come before the first file's name, and the partition of the last file. Undefined if no file is named. */
-export function findDumpedFiles(text: string): { recordsBefore: number; last: DumpedPartition } | undefined {
-  const lines = [...text.matchAll(FILE_LINE)]
-  if (lines.length === 0) return undefined
-  const before = parseDumpLog(new SourceText(text.slice(0, lines[0]!.index)))
-  const [, topic = null, partition] = FOLDER.exec(lines.at(-1)![0]) ?? []
+/** How many records of a section come before the first file's name, and the place at its end. */
+export function followDump(text: string, place: DumpPlace | undefined): { recordsBefore: number; place: DumpPlace } {
+  // Without a new file, only the last batch matters.
+  const from = text.includes('Dumping ') ? 0 : Math.max(0, text.lastIndexOf('baseOffset: '))
+  const { records, lines, firstFile } = readDump(text.slice(from), place)
+  const [, topic = null, partition] = FOLDER.exec(lines.file ?? '') ?? []
   return {
-    recordsBefore: before.filter(({ isBroken }) => isBroken !== true).length,
-    last: { topic, partition: partition === undefined ? null : Number(partition) },
+    recordsBefore:
+      firstFile === Infinity
+        ? Infinity
+        : records.filter(({ isBroken, start }) => isBroken !== true && start < firstFile).length,
+    place: {
+      topic,
+      partition: partition === undefined ? null : Number(partition),
+      file: lines.file,
+      batch: lines.batch,
+    },
   }
+}
+
+/** A record of a later section, with what the lines before that section say. */
+export function placeRecord(record: PrintedRecord, { topic, partition, file, batch }: DumpPlace): PrintedRecord {
+  const own = record.batch ? { ...record.batch, file } : hasOffset(batch, record.offset) ? batch : undefined
+  return { ...record, topic, partition, batch: own }
+}
+
+function readDump(text: string, place?: DumpPlace): { records: Literal[]; lines: BatchLines; firstFile: number } {
+  const records: Literal[] = []
+  const lines = new BatchLines(place?.file, place?.batch)
+  let folder: LiteralMember[] = []
+  let firstFile = Infinity
+  let batchLine: Range | undefined
+  START.lastIndex = 0
+  for (let start; (start = START.exec(text));) {
+    const [line] = start
+    if (line.startsWith('Dumping')) {
+      folder = parseFolder(line, start.index)
+      firstFile = Math.min(firstFile, start.index)
+      lines.openFile(line.slice('Dumping '.length).trim())
+    } else if (line.startsWith('baseOffset')) {
+      lines.addBatch(line)
+      batchLine = { start: start.index, end: START.lastIndex }
+    } else {
+      const record = parseRecord(text, start.index, folder, lines)
+      if (!record) continue
+      // The line of a batch counts as part of its first record.
+      const isFirst = batchLine && /^[\s|]*$/.test(text.slice(batchLine.end, record.start))
+      records.push(isFirst ? { ...record, start: batchLine!.start } : record)
+      batchLine = undefined
+      START.lastIndex = record.end
+    }
+  }
+  return { records, lines, firstFile }
 }
 
 function parseFolder(line: string, at: number): LiteralMember[] {
@@ -62,7 +101,12 @@ function parseFolder(line: string, at: number): LiteralMember[] {
   }))
 }
 
-function parseRecord(text: string, start: number, folder: readonly LiteralMember[]): Literal | undefined {
+function parseRecord(
+  text: string,
+  start: number,
+  folder: readonly LiteralMember[],
+  lines: BatchLines,
+): Literal | undefined {
   const members = [...folder]
   const printed = new Map<string, string>()
   let at = start
@@ -73,7 +117,13 @@ function parseRecord(text: string, start: number, folder: readonly LiteralMember
     members.push({ name: NAMES[name] ?? name, value: createLeaf('word', valueStart, valueStart + value.length) })
   }
   const [keySize, valueSize] = [printed.get('serialized_key_size'), printed.get('serialized_value_size')].map(Number)
-  if (Number.isNaN(valueSize) || printed.has('endtxnmarker') || printed.has('controltype')) return undefined
+  if (Number.isNaN(valueSize)) return undefined
+  const batch = lines.batchOf(printed)
+  const control = parseControl(text, at)
+  if (control) {
+    members.push(...control.members)
+    return { kind: 'object', name: 'dump-log', start, end: control.end, members, dumped: { batch, isControl: true } }
+  }
   const key = matchAt(/key: ?/y, text, at)?.[0]
   if (key !== undefined) {
     const end = findEnd(text, at + key.length, keySize!, valueSize === -1 ? '' : ' payload:')
@@ -88,7 +138,7 @@ function parseRecord(text: string, start: number, folder: readonly LiteralMember
   }
   const isBroken = (key === undefined && keySize! > 0) || (payload === undefined && valueSize! > 0)
   const note = (printed.get('headerkeys') ?? '[]') === '[]' ? undefined : 'header-names'
-  return { kind: 'object', name: 'dump-log', start, end: at, members, isBroken, note }
+  return { kind: 'object', name: 'dump-log', start, end: at, members, isBroken, note, dumped: { batch } }
 }
 
 /** The end of a key or payload. A decoder's text has another size than the bytes. */

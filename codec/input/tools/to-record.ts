@@ -56,6 +56,7 @@ export function toRecordChunks(
     value: valueChunk?.bytes ?? null,
     headers: headers.list,
     caveats: { key: key.caveat, value: value.caveat },
+    ...literal.dumped,
     ...(truncated.length > 0 && { truncated }),
     ...(note && { note }),
     ...(error !== null && { error }),

@@ -2,6 +2,7 @@
 import { escapeControls, visibleJsonText, visibleText } from '../../bytes/visible-text.ts'
 import { type BatchContext, type DecodedPart, type ListedRecord } from '../../analysis/records/listed-record.ts'
 import { decodeHeaderValue } from '../../analysis/records/header-value.ts'
+import { partToJson, partToText } from '../../analysis/records/shown-part.ts'
 import { formatTimestamp } from './format-timestamp.ts'
 import { describePartProblem } from '../../analysis/filter/record-notes.ts'
 import { isTombstone, listExportedMarks, listMarks } from '../../analysis/records/record-marks.ts'
@@ -22,17 +23,6 @@ export function formatRecord(record: ListedRecord, format: RecordFormat, origin:
   if (format === 'jsonl') return `${visibleJsonText(toJson(record, origin))}\n`
   return `${recordToText(record, origin.apiName)}\n`
 }
-
-const isString = ({ format }: DecodedPart): boolean => format === 'text' || format === 'bytes' || format === 'masked'
-
-/** Most keys need no escapes, and the test takes a fraction of the time of JSON.stringify. */
-const quote = (text: string): string => (/[^ !#-[\]-~]/.test(text) ? JSON.stringify(text) : `"${text}"`)
-
-const partToJson = (part: DecodedPart | null): string =>
-  !part || part.format === 'unknown' ? 'null' : isString(part) ? quote(part.text) : part.text
-
-const partToText = (part: DecodedPart | null): string =>
-  part?.format === 'bytes' ? `0x${part.text}` : part?.format === 'unknown' ? '?' : partToJson(part)
 
 /** `avro, schema id 12`; empty without a schema. */
 export function describeSchema(part: DecodedPart | null): string {

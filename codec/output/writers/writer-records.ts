@@ -10,7 +10,7 @@ import {
   describeUnnamedTopics,
   type RecordNotes,
 } from '../../analysis/filter/record-notes.ts'
-import { type RecordFrame, toRecordFrame } from '../../analysis/records/record-frame.ts'
+import { type RecordFrame, toRecordFrame } from '../../analysis/facts/record-frame.ts'
 import { RecordReader, type RecordReaderOptions } from '../../analysis/records/record-reader.ts'
 import { searchRecords } from '../../analysis/filter/record-terms.ts'
 import { recordToText } from './record-lines.ts'

@@ -38,7 +38,20 @@ export function withPartition(filter: string, partition: PartitionLog | undefine
 }
 
 const TERMS = {
-  filter: ['offset:', 'key:', 'value:', 'header:', 'is:', 'log:', 'topic:', 'partition:', 'size>'],
+  filter: [
+    'offset=',
+    'key=',
+    'value=',
+    'offset:',
+    'key:',
+    'value:',
+    'header:',
+    'is:',
+    'log:',
+    'topic:',
+    'partition:',
+    'size>',
+  ],
   field: ['producerId=', 'producerEpoch=', 'baseSequence=', 'partitionLeaderEpoch=', 'recordCount=', 'magic='],
 }
 

@@ -6,11 +6,13 @@ import {
   type ListedRecord,
   loadCodecs,
   type Long,
+  partToCell,
+  partToText,
+  shortenCell,
   type StoredConversation,
   toRecordFrame,
 } from '../../../../codec/index.ts'
 import { type ListAnalysis, MAX_PREVIEWS } from '../list-analysis.ts'
-import { formatCell, shorten } from '../record-list.ts'
 import type { RowList } from '../row-list.ts'
 import type { RowWindow } from '../shown-list.ts'
 import type { TransactionPart } from './log-transactions.ts'
@@ -141,7 +143,5 @@ function findFault(record: ListedRecord | undefined, isUnreadable: boolean): Bat
 }
 
 function formatValue({ value }: ListedRecord): string {
-  if (!value) return 'null'
-  if (value.format === 'text') return shorten(`"${value.text}"`)
-  return formatCell(value)
+  return !value || value.format === 'text' ? shortenCell(partToText(value)) : partToCell(value)
 }

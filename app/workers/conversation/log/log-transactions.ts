@@ -1,9 +1,9 @@
 /** How the transactions of one partition's files end, as its offset strip shows it, for looking up by offset. */
 import {
-  type BatchIndex,
-  type FrameList,
+  type Inspection,
   LogRuns,
   type Long,
+  type Partition,
   RUN_KINDS,
   type RunKind,
 } from '../../../../codec/index.ts'
@@ -39,12 +39,9 @@ export class LogTransactions {
   readonly #kinds: RunKind[] = []
   readonly #links: (readonly number[])[] = []
 
-  constructor(list: FrameList, batches: BatchIndex | undefined, logStart = 0) {
-    const runs = new LogRuns(list, batches, list.length, {
-      first: undefined,
-      end: undefined,
-      lastStableOffset: undefined,
-    })
+  constructor(model: Inspection['model'], partition: Partition) {
+    const runs = new LogRuns(model, partition, model.list.length)
+    const logStart = partition.logStartOffset.value ?? 0
     this.range = [runs.firsts[runs.from]!, runs.firsts[runs.to]!]
     /** By producer id. All batches of a transaction share `marker`, which is filled when the marker comes. */
     const pending = new Map<Long, { readonly first: number; last: number; readonly marker: number[] }>()

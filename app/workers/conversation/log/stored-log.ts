@@ -1,12 +1,11 @@
-/** A conversation that is a log: its partitions with their figures, its transactions, and the filter terms for both. */
+/** A conversation that is a log: its partitions with their figures, and its transactions. */
 import {
   BatchCursor,
   type FrameList,
   type Inspection,
-  isFilterKey,
-  isWholeFile,
+  isOfStoredFile,
   listLogs,
-  type OwnTerms,
+  logNameOf,
   type Partition,
   type PartitionRef,
   storedKind,
@@ -49,9 +48,6 @@ interface Log {
   readonly figures: LogFigures
   readonly transactions: LogTransactions
 }
-
-export const isOfStoredFile = (list: FrameList, frame: number): boolean =>
-  list.kind(frame) === 'record-batch' || isWholeFile(list, frame)
 
 export class StoredLog {
   readonly #list: FrameList
@@ -115,7 +111,7 @@ export class StoredLog {
       else
         this.#logs.set(partition, {
           figures,
-          transactions: new LogTransactions(this.#list, partition.batches, partition.logStartOffset.value),
+          transactions: new LogTransactions(this.inspection.model, partition),
         })
     }
     for (let frame = 0; frame < this.#offsets.length; frame++) {
@@ -157,25 +153,13 @@ export class StoredLog {
 
   /** The name of a frame's partition. For an index, or before the search has come here, that of its folder. */
   nameOf(frame: number): string {
-    const connection = this.#list.connection(frame)
-    const { names, otherFolder } = this.#list.connections[connection]!
-    return this.#partitionOf(connection)?.name ?? otherFolder?.name ?? names[0].split('/')[0]!
+    return this.#partitionOf(this.#list.connection(frame))?.name ?? logNameOf(this.#list, frame)
   }
 
   /** Undefined outside a transaction, and until `finish`. */
   transactionOf(frame: number): TransactionPart | undefined {
     const offset = this.#offsets[frame] ?? -1
     return offset < 0 ? undefined : this.#logOf(frame)?.transactions.at(offset)
-  }
-
-  readonly terms: OwnTerms = (key, value) => {
-    if (key === 'log') return { needs: 'facts', matches: ({ request }) => this.nameOf(request) === value }
-    if (!isFilterKey(key) && value !== '')
-      return `There is no filter "${key}:"; there are offset:, key:, value:, header:, is:, log:, topic:, partition:.`
-    if (key !== 'is' || value === 'failed' || value === 'no-response' || value === 'malformed') return undefined
-    if (value !== 'marker' && value !== 'open')
-      return `There is no filter "is:${value}"; there are is:marker, is:open, is:aborted, is:committed and is:tombstone.`
-    return { needs: 'facts', matches: ({ request }) => this.#stateOf(request) === value }
   }
 
   #stateOf(frame: number): BatchState | undefined {

@@ -3,13 +3,17 @@ import type { FrameList } from '../../conversation/frame-list.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
 import { isInSnapshot, lacksSize, partitionOfFile, specOf } from '../../conversation/listed-spec.ts'
 import type { LostOffsets } from '../../conversation/lost-offsets.ts'
+import type { FrameIndex } from '../../conversation/units.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import type { PrintedRecord } from '../../input/model/printed-record.ts'
 import { isRecordMessage } from '../../nested/secrets/secret-fields.ts'
-import { messageNameOf } from '../facts/scan-frame.ts'
-import type { PlacedFrame } from '../facts/transaction-endings.ts'
+import { type FrameScanner, messageNameOf, type ScannedFrame } from './scan-frame.ts'
 
-export interface RecordFrame extends PlacedFrame {
+export interface RecordFrame {
+  /** Its index in the conversation. */
+  readonly index: FrameIndex
+  /** Undefined for a frame on its own. */
+  readonly list?: FrameList | undefined
   /** Up to the first byte that is missing. */
   readonly bytes: Uint8Array
   readonly spec: FrameSpec & { readonly topic?: string | undefined; readonly partition?: number | undefined }
@@ -32,7 +36,8 @@ export function toRecordFrame(
   gaps: readonly Gap[] = [],
 ): RecordFrame {
   const spec = specOf(list, index)
-  if (list.kind(index) === 'printed-record') return { index, bytes, spec, printed: list.printed.get(index)?.record }
+  if (list.kind(index) === 'printed-record')
+    return { list, index, bytes, spec, printed: list.printed.get(index)?.record }
   const captured = gaps[0] ? bytes.subarray(0, gaps[0].at) : bytes
   const isTruncated = !list.isComplete(index)
   if (lacksSize(list, index, bytes))
@@ -49,6 +54,20 @@ export function toRecordFrame(
     folder: otherFolder?.name ?? folderName,
     lostOffsets,
     isSnapshot: isInSnapshot(list, index),
+  }
+}
+
+/** A segment's batch is scanned as a frame with one partition. */
+export function scanFrame(
+  scanner: FrameScanner,
+  { bytes, spec, log, lostOffsets }: RecordFrame,
+): ScannedFrame | undefined {
+  if (spec.format !== 'recordset') return scanner.scan(bytes, spec)
+  const topic = { name: spec.topic }
+  return {
+    apiKey: -1,
+    partitions: [{ log, lostOffsets, topic, partition: spec.partition ?? null, records: bytes }],
+    isComplete: true,
   }
 }
 
