@@ -42,6 +42,7 @@ const GROUPS = [
   'segment',
   'cluster',
   'growth',
+  'restarts',
   'tool-output',
 ]
 /** `keys` compares the builds itself, `growth` compares inputs, and the others measure this checkout's sources. */
