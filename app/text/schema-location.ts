@@ -31,7 +31,8 @@ export function schemaLocation(layout: Layout, row: number): SchemaLocation {
     const { role, field } = layout.shape(at)
     return role === 'field' && field !== undefined ? [field.name] : []
   })
-  return { schema: message?.schema, version: message?.version, names }
+  const outer = (message && layout.shape(lineage[from]!).within)?.map(({ name }) => name) ?? []
+  return { schema: message?.schema, version: message?.version, names: [...outer, ...names] }
 }
 
 /** For the row of a frame's header: why it has this header version. */

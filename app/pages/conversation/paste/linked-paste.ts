@@ -69,10 +69,11 @@ async function applyQuery(paste: Paste, query: URLSearchParams, frames: readonly
 export const isLinkedSpec = (spec: FrameSpec): boolean => 'isLinked' in spec
 
 async function applyReading(
-  { documents }: Paste,
+  paste: Paste,
   frame: FoundFrame,
   { spec: stated, formats, open }: LinkedReading,
 ): Promise<void> {
+  const { documents } = paste
   const linked = { ...(completeSpec(stated, frame) ?? (await searchSpec(stated, frame))), isLinked: true }
   const spec = sameSpec(linked, frame.spec) ? frame.spec : linked
   if (spec !== frame.spec || formats.size > 0) {
@@ -83,6 +84,9 @@ async function applyReading(
       if (!(error instanceof RangeError)) throw error
       warn('This link names an unknown format or version, so its bytes are decoded as they were detected.')
     }
+    // Only the link's reading may show a secret.
+    if (activePaste.getState().paste === paste && documents.secrecyOf(paste.state.found) === 'secret')
+      dropStaleLink(paste)
   }
   await Promise.all(open.map((path) => documents.of(frame).open(path)))
 }
@@ -108,15 +112,18 @@ async function searchSpec(stated: Partial<FrameSpec>, frame: FoundFrame): Promis
   )
 }
 
-/** Takes a link's bytes out of the URL once the page shows something else, or has found a secret in them. Returns a cleanup function. */
+/** Takes a link's bytes out of the URL if the page shows something else, or has found a secret in them. */
+function dropStaleLink(paste: Paste): void {
+  const link = findUrlBytes()
+  const hasSecret = paste.documents.secrecyOf(paste.state.found) === 'secret'
+  if (!link || (!paste.history.store.getState().canUndo && link.text === paste.state.text && !hasSecret)) return
+  replaceUrl({ pathname: rootUrl.pathname + PASTE_HREF, hash: '', ...(!namesConversation() && { search: '' }) })
+}
+
+/** Does that now and after each change. Returns a cleanup function. */
 export function dropLinkOnChange(paste: Paste): () => void {
   const { store } = paste.history
-  const check = (): void => {
-    const link = findUrlBytes()
-    const hasSecret = paste.documents.secrecyOf(paste.state.found) === 'secret'
-    if (!link || (!store.getState().canUndo && link.text === paste.state.text && !hasSecret)) return
-    replaceUrl({ pathname: rootUrl.pathname + PASTE_HREF, hash: '', ...(!namesConversation() && { search: '' }) })
-  }
+  const check = (): void => dropStaleLink(paste)
   check()
   const stops = [store.subscribe(check), paste.store.subscribe((now, before) => now.found === before.found || check())]
   return () => stops.forEach((stop) => stop())

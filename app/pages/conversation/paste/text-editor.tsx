@@ -210,7 +210,7 @@ function useFittedHeight(
     const fit = (): void => {
       const line = parseFloat(getComputedStyle(box).lineHeight)
       const lines = shown?.found && !isOpen ? Math.floor(measureRoom(shown.found, box) / line) : 0
-      box.parentElement!.style.setProperty('--lines', String(lines || 0))
+      box.parentElement?.style.setProperty('--lines', String(lines || 0))
       setCut(box.scrollHeight > box.clientHeight + line / 2)
     }
     // After the paint, which has laid the frame out.
