@@ -63,8 +63,11 @@ test('a link can name only the API and the array, and its secrets are masked', a
   await expect(page.locator('body')).not.toContainText(/example-secret|6578616d/)
   await expect(page).not.toHaveURL(/6578616d/)
   await expectStored(page, [/^(?!.*6578616d).*Resources\.Configs/s])
-  const linked = new URL(await shareLink(page)).hash.replace(/^#(?:1\.)?/, '')
-  console.log(linked)
+  await page.goto(await shareLink(page))
+  await page.reload()
+  await expect(heading(page)).toContainText('Resources.Configs of AlterConfigs request')
+  await page.getByRole('button', { name: 'Show secrets' }).click()
+  await expectBytes(page.getByRole('grid').first(), `0010${name}000e${'2a'.repeat(14)}`)
 })
 
 test('a secret leaves the storage when its API is named', async ({ page }) => {

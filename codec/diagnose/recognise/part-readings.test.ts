@@ -18,6 +18,7 @@ import { fieldPathOf } from '../../output/row/field-path.ts'
 import { layOut } from '../../testdata/example-messages.ts'
 import { coverFault, layoutFault } from '../../testdata/layout-fault.ts'
 import { findLeak, MESSAGE_KINDS, plantRecord, RECORD_KINDS } from '../../testdata/planted-secrets.ts'
+import { int32Bytes } from '../hypotheses/change-bytes.ts'
 import { identifyFrames } from '../identify/identify.ts'
 import { judgeFrame } from '../judge-frame.ts'
 import { Meter } from '../meter.ts'
@@ -136,6 +137,13 @@ describe('recognising a part', () => {
     for (const { name, spec, whole } of CASES)
       for (const start of [0, 4, whole.start(whole.row('body'))])
         expect(identifyAs(whole.bytes.slice(start), spec.apiKey).filter(isPart), `${name} from ${start}`).toEqual([])
+  })
+
+  it('leaves frames alone whose size counts itself', () => {
+    for (const { name, spec, whole } of CASES) {
+      const bytes = concat([int32Bytes(whole.bytes.length), whole.bytes.subarray(4)])
+      expect(identifyFrames([{ bytes }], { ...spec, format: undefined }).filter(isPart), name).toEqual([])
+    }
   })
 
   it('is only an alternative to a frame with a right size', () => {

@@ -43,10 +43,15 @@ export function readAsElements(bytes: Uint8Array, chosen: Chosen, meter: Meter):
   return fitting.length > 0 ? fitting : undefined
 }
 
-/** The elements, unless the bytes are a sound frame or body. Either way, the other is an alternative. */
+/** The elements, unless the bytes are a frame or body with sound fields. Either way, the other is an alternative. */
 export function preferElements(found: Recognised, elements: readonly Candidate[]): Recognised {
   const [best] = found.candidates
-  const isSound = best?.clean === true && !best.isAbsurd && isFrame(best.spec) && sameSpec(best.spec, found.spec)
+  const hasOnlyWrongSize = best?.nearly === true && best.endsNear === true && best.score >= elements[0]!.score
+  const isSound =
+    (best?.clean === true || hasOnlyWrongSize) &&
+    !best.isAbsurd &&
+    isFrame(best.spec) &&
+    sameSpec(best.spec, found.spec)
   return isSound
     ? { ...found, candidates: [...found.candidates, ...elements] }
     : { spec: elements[0]!.spec, sure: false, candidates: [...elements, ...found.candidates] }
