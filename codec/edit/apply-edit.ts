@@ -92,7 +92,7 @@ function editDecompressed(layout: Layout, edit: Edit, splice: Splicer): Uint8Arr
 async function editField(layout: Layout, field: CompressedField, edit: Edit, splice: Splicer): Promise<Uint8Array> {
   const inner = await openCompressed(layout, field.row)
   const isPartial = inner.origin?.layout.problems.some(
-    ({ code, path }) => code === 'partial-batch' && path === inner.path(0),
+    ({ code, path }) => code === 'gap' || (code === 'partial-batch' && path === inner.path(0)),
   )
   if (
     isPartial === true ||

@@ -15,6 +15,7 @@ import { METADATA_RECORD } from '../nested/catalog-formats.ts'
 import { decodeRecordSet } from '../records/record-set.ts'
 import { type FrameSpec, hasHeader, hasSize, isPart } from './frame-spec.ts'
 import { formatNamed, opened } from './nested-formats.ts'
+import { withGap } from './gap.ts'
 
 /**
  * Rows over the body of one message, without size and header. Does not open nested formats. Throws SchemaError for a
@@ -80,6 +81,7 @@ export const decodeAs = (bytes: Uint8Array, spec: FrameSpec): Layout => opened(d
 
 /** Like decodeAs, but does not open nested formats. */
 export function decodePlain(bytes: Uint8Array, spec: FrameSpec): Layout {
+  if (spec.gap) return withGap(decodePlain(bytes, { ...spec, gap: undefined }), spec.gap)
   const { format, side = 'request', apiKey, version, headerVersion, holes, sizeWidth } = spec
   switch (format) {
     case 'size+header+body':

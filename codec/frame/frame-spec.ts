@@ -39,6 +39,11 @@ export interface FrameSpec {
    * whole field.
    */
   readonly holes?: readonly { readonly at: number; readonly length?: number }[]
+  /**
+   * Set if the bytes end at a gap of the input, with its length if that is known.
+   * @internal
+   */
+  readonly gap?: { readonly length?: number }
 }
 
 /** The format of bytes that are not recognised. */

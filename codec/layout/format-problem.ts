@@ -105,6 +105,7 @@ const PREDICATES = {
     'The part up to there is shown; raise the limit if you trust the input',
   ],
   'left-out': (e) => (e === '' ? 'is missing: the input omits it' : `is missing: the input omits ${bytes(e)}`),
+  gap: (e) => `omits ${e === '' ? 'some bytes' : bytes(e)}. What follows them in this frame or batch is not decoded`,
   'not-opened': (_, a) => `is ${a} and is shown as raw bytes`,
   'wrong-form': (e, a) => [
     `does not follow its format: expected ${e}, but found ${a}`,

@@ -71,6 +71,7 @@ export type ProblemCode =
   | 'stream-nonstandard' // what Kafka writes at `offset`; the form that was tolerated
   | 'lz4-header-checksum' // over which bytes it should be computed; over which it was
   | 'left-out' // bytes that the input leaves out, or empty if that is not known; 0
+  | 'gap' // the same, where decoding stops
   | 'not-opened' // format that is shown as it is; its name
   | 'wrong-form' // what belongs here; what is here
   | 'schema-missing' // schemas that were tried; the schema id

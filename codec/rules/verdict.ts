@@ -23,7 +23,7 @@ export function judgeLayout(layout: Layout, decompressed: readonly Layout[] = []
   const problems = [layout, ...decompressed].flatMap((one) => one.problems.filter((own) => !isValueProblem(own)))
   const broken = problems.filter(({ severity }) => isBroken(severity))
   // Fields that a log omits could have any value, so no rule is checked.
-  if (!isReadAsByBroker(layout) || problems.some(({ code }) => code === 'left-out'))
+  if (!isReadAsByBroker(layout) || problems.some(({ code }) => code === 'left-out' || code === 'gap'))
     return { status: broken.length > 0 ? 'malformed' : 'valid', violations: [] }
 
   const isReadable = broken.every((problem) => problem.code === 'trailing-bytes' || isInRecords(problem))

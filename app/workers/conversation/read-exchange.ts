@@ -1,23 +1,5 @@
 /** Reads the bytes of one exchange, for display. */
-import {
-  decodeAs,
-  endpointsOf,
-  framesOf,
-  describeSecrets,
-  findFrameSecrets,
-  isFirst,
-  marksFor,
-  listSecretMarks,
-  sidesOf,
-  specOf,
-  toRecordFrame,
-  transactionMarkOf,
-  worstOf,
-  type FrameList,
-  type Gap,
-  type RecordFrame,
-  type StoredConversation,
-} from '../../../codec/index.ts'
+import { cutAtGap, decodeAs, describeSecrets, endpointsOf, findFrameSecrets, type FrameList, framesOf, type Gap, isFirst, listSecretMarks, marksFor, type RecordFrame, sidesOf, specOf, type StoredConversation, toRecordFrame, transactionMarkOf, worstOf } from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
 import type { ListAnalysis } from './list-analysis.ts'
 import type { ReadExchange } from './types.ts'
@@ -98,13 +80,16 @@ function countRepeats(list: FrameList, index: number): number {
 }
 
 /** A frame as the page shows it. Its `chunk` is its index in the list. */
-function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: readonly Gap[]): FoundFrame {
-  const { spec = specOf(list, index, bytes), leftOut = [] } = list.omissions?.get(index) ?? {}
+function foundFrame(list: FrameList, index: number, captured: Uint8Array, gaps: readonly Gap[]): FoundFrame {
+  const omitted = list.omissions?.get(index)
+  const { spec: listed = specOf(list, index, captured), leftOut = [] } = omitted ?? {}
+  // A log's omissions are whole fields, and decoding goes on after them.
+  const { bytes, spec } = cutAtGap({ bytes: captured, spec: listed }, omitted && !listed.gap ? [] : gaps)
   const isMessage = list.kind(index) === 'message'
   const layout = decodeAs(bytes, spec)
   const printed = list.printed.get(index)
   // This also learns the secrets of a request for its response: the analysis may not have reached this exchange yet.
-  const secrets = findFrameSecrets(list, index, bytes, gaps)
+  const secrets = findFrameSecrets(list, index, captured, gaps)
   const marks = printed ? listSecretMarks(printed) : marksFor(layout, secrets)
   return {
     bytes,

@@ -37,6 +37,8 @@ import { preferJoinedFields } from './joined-fields.ts'
 import { LoggedFrames } from './logged-frames.ts'
 import { literalAsValue, withoutRecordsLength, withRecordsLength, withReplacements } from './unframed.ts'
 import { toPrintedFrame } from './printed-frames.ts'
+import type { Cut } from '../split/split-gaps.ts'
+import { listHoles, sliceWithHoles, withRest } from './cut-frames.ts'
 
 /**
  * Recognises text, or bytes that may be text, and gives the frames in it. Never rejects on input: a text without bytes has
@@ -156,7 +158,8 @@ export class FrameFinder {
       if (request) pending.cancel(id, request)
       onProgress?.({ stage: 'frames', done, total: parts.length })
       const found = mayBePrintedValue(chunk, hasWords) ? literalAsValue(step.found, chunk) : step.found
-      const frame = { ...frameOf(found, chunk, spec, this.#secrets), start: part.start + recordsLengthWidth, reads }
+      const own = frameOf(found, chunk, part.cut, spec, this.#secrets)
+      const frame = { ...(part.cut ? withRest(own, sliceWithHoles(chunk, part.start, part.cut.restEnd)) : own), start: part.start + recordsLengthWidth, reads }
       yield { frame: this.#otherForms.track(frame, this.#state.count - 1, form), steps: step.steps }
     }
   }
@@ -188,7 +191,7 @@ export function diagnoseFound(frame: FoundFrame, chosen: Parameters<typeof diagn
     { ...frame, layout: plainLayouts.get(frame.layout) ?? frame.layout },
   )
   const diagnosis = withMarksOf(frame, found)
-  if (!frame.spec.holes) return diagnosis
+  if (!frame.spec.holes || frame.spec.gap) return diagnosis
   // Bytes that are missing in the text are no mistake in the frame.
   const { rootCause: _, consequences: __, ...rest } = diagnosis
   return { ...rest, explanations: [] }
@@ -277,21 +280,23 @@ const BINARY_PROTOCOLS: readonly Foreign['protocol'][] = ['tls', 'proxy', 'postg
 function frameOf(
   { frame, layout: known }: Identified,
   input: InputChunk,
+  cut: Cut | undefined,
   stated: Partial<FrameSpec>,
   secrets: KnownSecrets,
 ): FoundFrame {
-  const { bytes: all, direction, holes } = input
+  const { bytes: all, direction } = input
   const { chunk, start, end, sure, candidates, foreign, correlationId, expectedCorrelationId, partner } = frame
   const bytes = all.subarray(start, end)
   const isText = foreign && !BINARY_PROTOCOLS.includes(foreign.protocol)
   // Only its request shows that a response should have a size.
   const lacksSize =
-    frame.format === 'header+body' && stated.format === undefined && (frame.side === 'request' || partner !== undefined)
+    !cut && frame.format === 'header+body' && stated.format === undefined && (frame.side === 'request' || partner !== undefined)
   const spec: FrameSpec = {
     ...bareSpec(frame),
     ...(isText ? { format: 'reading:text' as const } : lacksSize && { lacksSize }),
+    ...(cut && { gap: cut.length === undefined ? {} : { length: cut.length } }),
   }
-  const layout = known ?? decodePlain(bytes, spec)
+  const layout = known && !cut ? known : decodePlain(bytes, spec)
   // A frame masks its own secrets.
   const isSecretValue = input.hasSecret === true && spec.format.startsWith('reading:')
   return {
@@ -303,7 +308,7 @@ function frameOf(
     candidates,
     ...inspectNested(layout, secrets, input.connection, isSecretValue ? [[ROOT_PATH, 'secret']] : []),
     ...(foreign && { worst: 'error' as const }),
-    holes: holes.filter(({ at }) => at >= start && at <= end).map(({ at }) => at - start),
+    holes: listHoles(input, start, end, cut !== undefined),
     leftOut: [],
     ...(direction !== undefined && { direction }),
     ...(foreign && { foreign }),

@@ -85,6 +85,11 @@ export interface FoundFrame extends InputContext {
   readonly holes: readonly number[]
   /** Where the input records an incomplete frame: its full size, and the bytes that were not captured. */
   readonly incomplete?: { readonly size: number; readonly holes: readonly InputHole[] }
+  /**
+   * Where `bytes` end at a gap: all bytes that the input has of the frame, and all their gaps. Nothing decodes these.
+   * @internal
+   */
+  readonly withRest?: { readonly bytes: Uint8Array; readonly holes: readonly InputHole[] }
   /** Paths of records that a request log leaves out; each is an empty batch in the bytes. */
   readonly leftOut: readonly string[]
   /** How many times it may be decoded to explain a mistake. This bounds the total time for a long input. */

@@ -10,6 +10,8 @@ import type { FindOptions, FoundFrame, RefusedEntry } from './found-frame.ts'
 import { contextOf, inspectNested, type RequestsOfOtherForms } from './frame-context.ts'
 import { encodeLogEntry, type LoggedFrame } from './log-entry.ts'
 import { LogTimeline } from './log-timeline.ts'
+import { cutAtGap } from '../../frame/cut-at-gap.ts'
+import { withRest } from './cut-frames.ts'
 
 interface EntryFrame extends LoggedFrame, Partial<Omit<InputChunk, 'bytes' | 'holes'>> {
   /** As `FoundFrame.chunk` counts, within its section. */
@@ -93,24 +95,27 @@ export class LoggedFrames {
           layout = decodePlain(bytes, spec)
         }
       }
+      // The other logs omit only whole fields.
+      const head = frame.form === 'frame-lines' ? cutAtGap({ bytes, spec }, holes) : { bytes, spec }
+      const isCut = head.spec.gap !== undefined
+      if (isCut) layout = decodePlain(head.bytes, head.spec)
       const found: FoundFrame = {
         start: 0,
         sure: !frame.isApiGuessed,
         candidates: [],
         ...inspectNested(layout, this.secrets, frame.connection),
         leftOut,
-        bytes,
+        ...head,
         chunk: entry,
-        spec,
         correlationId,
-        holes: holes.map(({ at }) => at),
+        holes: holes.flatMap(({ at }) => (at <= head.bytes.length ? at : [])),
         ...(frame.size !== undefined && { incomplete: { size: frame.size, holes } }),
         ...(direction !== undefined && { direction }),
         ...(partner !== undefined && { partner }),
         ...(frame.isGuess && { isTextGuessed: true }),
         ...contextOf(frame),
       }
-      yield { frame: this.otherForms.track(found, index, frame.form), steps: layout.steps }
+      yield { frame: this.otherForms.track(isCut ? withRest(found, { bytes, holes }) : found, index, frame.form), steps: layout.steps }
     }
   }
 

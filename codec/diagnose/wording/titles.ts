@@ -43,6 +43,7 @@ const TITLES: Partial<Record<ProblemCode, string>> = {
   'stream-over-limit': 'The decompressed data is too large.',
   'stream-nonstandard': 'The compression is non-standard.',
   'left-out': 'The input omits some bytes.',
+  gap: 'The input has a gap.',
   'prefix-missing': 'The registry prefix is missing.',
   'prefix-not-skipped': 'The value has two prefixes.',
   'id-width': 'The schema id has an unexpected size.',

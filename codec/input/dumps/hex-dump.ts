@@ -61,6 +61,8 @@ function read(source: SourceText, hint: StyleHint | undefined): Read {
   for (const other of source.text.length > MAX_REREAD_LENGTH ? BYTE_ORDERS : ALTERNATIVE_STYLES) {
     const again = readAs(source, { ...other, ...hint })
     if (startOf(again) > startOf(first) || endOf(again) < endOf(first)) continue
+    // Another base can close a gap by dropping half of each row.
+    if (block.sink.holes.length > 0 && countBytes(again) < countBytes(first) - block.style.unit) continue
     if (isWhole(again)) return again
     if (!best && beginsWell(again)) best = again
   }
@@ -70,6 +72,8 @@ function read(source: SourceText, hint: StyleHint | undefined): Read {
 /** With a wrong base, a dump begins after or ends before an address that has other digits. */
 const startOf = ({ blocks }: Read): number => blocks[0]?.first.start ?? Infinity
 const endOf = ({ blocks }: Read): number => blocks.at(-1)?.end ?? 0
+
+const countBytes = ({ blocks }: Read): number => blocks.reduce((sum, { sink }) => sum + sink.length, 0)
 
 const beginsWell = ({ blocks: [first] }: Read): boolean =>
   first !== undefined && first.bad === undefined && beginWithFrame(first.sink.view())

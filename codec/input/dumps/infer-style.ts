@@ -38,11 +38,12 @@ export function inferStyle(
     for (const radix of hint?.radix === undefined ? RADIXES : [hint.radix]) {
       const style = { kind, width, unit, little, radix }
       const score = next
-        ? scoreWith(source.text, row, next, squeezed, style)
+        ? scoreWith(source.text, row, next, squeezed, style) || scoreWithGap(source.text, row, next, style)
         : radix === 16
           ? scoreSingleRow(source, row, style, hint)
           : 0
-      const all = score > 0 ? score + countConsecutiveRows(source.text, following, style) / 100 : 0
+      const lead = countConsecutiveRows(source.text, following, style) - rarityOfRadix(row, style)
+      const all = score > 0 ? score + lead / 100 : 0
       if (all > bestScore) {
         best = style
         bestScore = all
@@ -97,6 +98,8 @@ function scoreWith(text: string, row: DumpRow, next: DumpRow, squeezed: boolean,
   if ((style.kind === 'octal' || style.kind === 'decimal') && !/^\s*(?:[>|].*)?$/.test(restOf(text, row))) return 0
   // An ASCII column that matches the cells is conclusive.
   if (!squeezed && style.unit === 1 && cellsShown(text, row, style) === distance) return 4
+  // Words of hex can begin with one that has only the digits 0 and 1.
+  if (squeezed && style.kind === 'binary' && 4 * byteCount <= row.cells.length) return 0
   if (squeezed) return distance % byteCount === 0 ? 3 : distance > byteCount ? 1 : 0
   // The last word is padded: the address shows how many of its bytes are real.
   const mayBePadded = next.cells.length === 0 && style.unit <= 8
@@ -105,6 +108,35 @@ function scoreWith(text: string, row: DumpRow, next: DumpRow, squeezed: boolean,
   if (distance > byteCount || distance % style.unit !== 0 || row.digits.length < 4) return 0
   if (style.kind !== 'hex' || !hasGapAfter(text, row, distance * 2)) return 0
   return style.radix === 16 ? 2 : 1
+}
+
+/** Tie-breakers, as parts of the lead that one more consecutive row gives. */
+const UNMARKED_GAP = 0.4
+const RARE_RADIX = 0.6
+
+/** od prints seven digits, in octal or rarely in decimal. So does hexdump in hex, for its words. All others print hex. */
+function rarityOfRadix({ digits, colon }: DumpRow, { kind, unit, radix }: DumpStyle): number {
+  if (digits.length !== 7 || colon) return radix === 16 ? 0 : RARE_RADIX
+  if (radix === 16) return kind === 'hex' && unit === 2 ? 0 : RARE_RADIX
+  return radix === 8 ? 0 : RARE_RADIX / 2
+}
+
+/** Fewer bytes in a row lead to a later address by chance. */
+const MIN_BYTES_BEFORE_GAP = 6
+
+/** The score if whole rows are left out after the first, with nothing that says so. Only a plain start of a dump has one. */
+function scoreWithGap(text: string, row: DumpRow, next: DumpRow, style: DumpStyle): number {
+  const shown = cellsShown(text, row, style)
+  const isCharacters = style.kind === 'characters'
+  // Spaces at the end of a row of characters can be lost.
+  const size = shown || Math.max(bytesIn(text, row, style), isCharacters ? 16 : 0)
+  const distance = addressOf(next, style.radix) - addressOf(row, style.radix)
+  if (size < MIN_BYTES_BEFORE_GAP || !(distance > size) || distance % size !== 0) return 0
+  if (next.digits.length !== row.digits.length || bytesIn(text, next, style) === 0) return 0
+  const isFirstRow = /^0{6,}$/.test(row.digits) || (/^0+$/.test(row.digits) && (row.colon || style.unit === 1))
+  if (shown > 0) return (style.unit === 1 ? 4 : 3) - UNMARKED_GAP / 100
+  const score = isFirstRow ? scoreWith(text, row, next, true, style) : 0
+  return score >= (isCharacters ? 2 : 3) ? score - UNMARKED_GAP / 100 : 0
 }
 
 /** How many rows hold as many bytes as the next address says; shows the base of the addresses where the first rows do not. */

@@ -121,7 +121,10 @@ const mayStandAlone = (row: DumpRow): boolean =>
 /** The next row with its address in the same position, and whether rows were left out before it. */
 function nextRow(source: SourceText, row: DumpRow): { next?: DumpRow; squeezed: boolean } {
   let squeezed = false
-  for (const line of linesAfter(source, row.line, 3)) {
+  let count = 0
+  for (const line of linesAfter(source, row.line, 4)) {
+    // A mark of omission can have an empty line on each side.
+    if (++count > 3 && !squeezed) break
     const next = rowAfter(source, line, row.words)
     if (next && Math.abs(next.digits.length - row.digits.length) <= 1 && next.colon === row.colon)
       return { next, squeezed }

@@ -29,7 +29,7 @@ const FORMATS: ReadonlyMap<unknown, Format> = new Map<unknown, Format>([
   ['TextFile', 'reading:text'],
 ])
 
-/** Only `problems` says where a frame lacks bytes. */
+/** Files that were saved before lines had `gaps` have only this sentence in `problems`. */
 const GAP = /^The input lacks (?:(\d+)|an unknown number of) bytes? of the frame at offset (\d+)/
 
 const mayHoldFrame = (text: string): boolean => text.includes('"apiKey"') && /"(?:hex|body)"\s*:/.test(text)
@@ -177,14 +177,24 @@ const isInt16OrNull = (value: unknown): value is number | null => value === null
 const toMicroseconds = (seconds: unknown): number | undefined =>
   isSeconds(seconds) ? Math.round(seconds * 1e6) : undefined
 
-function readHoles({ complete, size, problems }: Line, available: number): InputHole[] {
+function listGaps({ gaps, problems }: Line): Required<Pick<InputHole, 'at' | 'length'>>[] {
+  if (Array.isArray(gaps))
+    return (gaps as unknown[]).flatMap((gap) => {
+      const { at, length } = Object(gap) as Line
+      return isCount(at) ? { at, length: isCount(length) ? length : 0 } : []
+    })
+  return (Array.isArray(problems) ? (problems as unknown[]) : []).flatMap((problem) => {
+    const gap = typeof problem === 'string' ? GAP.exec(problem) : null
+    return gap ? { at: Number(gap[2]), length: Number(gap[1] ?? 0) } : []
+  })
+}
+
+function readHoles(line: Line, available: number): InputHole[] {
+  const { complete, size } = line
   if (complete !== false) return []
   const holes: InputHole[] = []
   let missing = isCount(size) ? size - available : 0
-  for (const problem of Array.isArray(problems) ? (problems as unknown[]) : []) {
-    const gap = typeof problem === 'string' ? GAP.exec(problem) : null
-    if (!gap) continue
-    const hole = { at: Number(gap[2]), length: Number(gap[1] ?? 0) }
+  for (const hole of listGaps(line)) {
     if (hole.at > available || hole.at < (holes.at(-1)?.at ?? 0) || hole.length > missing) continue
     holes.push(hole)
     missing -= hole.length

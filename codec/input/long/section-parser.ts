@@ -88,6 +88,8 @@ export class SectionParser {
       if (!last) return text.length
       if (before) return from + tail.lineStart(tail.lineAt(before.end) + 1)
       if (from > 0) continue
+      // A gap between two sections would be lost.
+      if (last.sink.holes.length > 0 && tail.lineAt(last.end) + MIN_ROWS >= tail.lineCount) return 0
       let line = tail.lineAt(last.end) - MIN_ROWS
       if (line + 2 * MIN_ROWS < tail.lineCount) return text.length
       // A star stands for rows like the one before it.

@@ -44,6 +44,15 @@ const toBroker = { from: 50000, to: 9092 }
 const fromBroker = { from: 9092, to: 50000 }
 
 describe('dumped packets', () => {
+  it.each([4, 6] as const)('keep a gap of rows that are left out, over IPv%i', (version) => {
+    const payload = hexEncode(Uint8Array.from({ length: 120 }, (_, i) => i + 128))
+    const rows = dump(packet({ ...toBroker, sequence: 10, payload }, version)).split('\n')
+    const at = 5 * 16 - (version === 4 ? 40 : 60)
+    expect(shown(chunksOf(rows.toSpliced(6, 2, '...').join('\n')))).toEqual([
+      [payload.slice(0, 2 * at) + payload.slice(2 * at + 64), 'client', { at, length: 32 }],
+    ])
+  })
+
   it('become turns of a conversation, with sides known by ports', () => {
     const text = [
       packet({ ...toBroker, sequence: 10, payload: '00000004' }),

@@ -11,6 +11,7 @@ import { ChunkStream, inOrder, type PacketText } from './chunk-stream.ts'
 import { findPacketEnds, guessLink } from '../proof/dumped-packet.ts'
 import { Clock, parseTime } from './packet-times.ts'
 import { isReadBy } from '../model/input-forms.ts'
+import { splitPacketAtGaps } from './packet-gaps.ts'
 
 /** Wireshark's views of a packet that show the application's bytes better than the packet itself, and all other views. */
 const SECTION = /^(.{1,60}?)\s\(\d+\sbytes?\):?$/
@@ -61,7 +62,8 @@ function sortChunks({ text, tracksSpans }: SourceText, chunks: readonly InputChu
     if (link !== undefined) {
       const ends = findPacketEnds(chunk.bytes, link)
       for (const [i, to] of ends.entries())
-        packets.push({ ...slice(chunk, ends[i - 1] ?? 0, to), tracksSpans, link, before })
+        for (const part of splitPacketAtGaps(slice(chunk, ends[i - 1] ?? 0, to), link))
+          packets.push({ ...part, tracksSpans, link, before })
       if (ends.at(-1)! < chunk.bytes.length) plain.push(slice(chunk, ends.at(-1)!, chunk.bytes.length))
     } else if (!isView) plain.push(chunk)
     else if (!REASSEMBLED.test(section) && !DECRYPTED.test(section)) derived.push(chunk)
@@ -76,7 +78,8 @@ function slice(chunk: InputChunk, start: number, end: number): InputChunk {
   const whole = extentOf(chunk)
   const spans = chunk.spans?.slice(2 * start, 2 * end) ?? []
   const extent = { start: spans[0] ?? whole.end, end: spans[2 * (end - start) - 1] ?? whole.end }
-  return { bytes: chunk.bytes.subarray(start, end), holes: [], spans, extent }
+  const holes = chunk.holes.flatMap((hole) => (hole.at > start && hole.at < end ? { ...hole, at: hole.at - start } : []))
+  return { bytes: chunk.bytes.subarray(start, end), holes, spans, extent }
 }
 
 /** Packets lose their headers and are joined by connection. Other chunks stay as they are. */

@@ -137,6 +137,7 @@ export class JsonLines {
       hex: maskHex(bytes, secrets),
       size: list.size(index),
       complete,
+      ...(gaps.length > 0 && { gaps: gaps.map(({ at, length }) => ({ at, length: length > 0 ? length : null })) }),
       problems: this.#problems.describe(index, bytes, gaps, clientId, isMalformed),
       ...(isTraffic && names[1] !== '' && { client: names[client], broker: names[otherPeer(client)] }),
       clientId: clientId === '' ? null : clientId,

@@ -51,7 +51,6 @@ export class LineProblems {
 const formatGapLength = (length: number): string =>
   length > 0 ? formatQuantity(length, 'byte') : 'an unknown number of bytes'
 
-/** Keep this wording: input/json/frame-lines.ts parses it to find the gaps of saved frames. */
 function listGaps(gaps: readonly Gap[], missing: number): string[] {
   if (gaps.length > 0)
     return gaps.map(

@@ -22,6 +22,8 @@ export interface FrameLine {
   readonly hex: string
   readonly size: number
   readonly complete: boolean
+  /** Only if bytes are missing: their offsets in `hex`, and how many. The length is null if it is not known. */
+  readonly gaps?: readonly { readonly at: number; readonly length: number | null }[]
   readonly problems: readonly string[]
   readonly client?: string
   readonly broker?: string

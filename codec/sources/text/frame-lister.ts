@@ -4,7 +4,7 @@ import type { Connection, FrameKind, FrameList } from '../../conversation/frame-
 import { maskLogin } from '../../conversation/frame-secrets.ts'
 import { clientIdOf, kindOfFormat } from '../../conversation/listed-spec.ts'
 import type { FoundFrame } from '../../diagnose/find/found-frame.ts'
-import { hasHeader } from '../../frame/frame-spec.ts'
+import { hasHeader, hasSize } from '../../frame/frame-spec.ts'
 import { judgeUnfinished } from '../../frame/unfinished-frame.ts'
 import { isGuessedRecord } from '../../input/format-input.ts'
 import type { ConnectionEnd, InputConnection } from '../../input/model/parsed-input.ts'
@@ -23,6 +23,10 @@ const ALWAYS_LISTED: readonly FrameKind[] = ['message', 'sasl-token', 'record-ba
 
 const hasWrongSize = ({ bytes, spec, sure }: Omit<FoundFrame, 'layout'>): boolean =>
   (sure || spec.side === 'request') && judgeUnfinished(bytes, spec) === 'wrong-size'
+
+/** The size that a frame with gaps states. */
+const sizeWithGaps = ({ spec, withRest }: Omit<FoundFrame, 'layout'>): number | undefined =>
+  withRest && hasSize(spec) ? Math.max(withRest.bytes.length, 4 + int32At(withRest.bytes, 0)) : undefined
 
 const hasMark = ({ marks = [] }: Pick<FoundFrame, 'marks'>, path: string): boolean => marks.some(([at]) => at === path)
 
@@ -52,7 +56,8 @@ export class FrameLister {
   add(frame: Omit<FoundFrame, 'layout'>): void {
     const list = this.#list
     const { sink, onRemark } = this.#options
-    const { spec, bytes, correlationId = 0, time, partner, closed } = frame
+    const { bytes } = frame.withRest ?? frame
+    const { spec, correlationId = 0, time, partner, closed } = frame
     const connection = this.connect(frame.connection)
     const isLoneValue = !frame.printed && kindOfFormat(spec.format) === 'printed-record'
     const printed = isLoneValue
@@ -81,6 +86,7 @@ export class FrameLister {
     const { apiKey = -1, version = -1 } = isListed ? spec : {}
     const gaps =
       frame.incomplete?.holes.flatMap(({ at, length }) => (length === undefined ? [] : [{ at, length }])) ??
+      frame.withRest?.holes.map(({ at, length = 0 }) => ({ at, length })) ??
       frame.holes.map((at) => ({ at, length: 0 }))
     if (time !== undefined) list.hasTimes = true
     const index = list.add({
@@ -89,7 +95,7 @@ export class FrameLister {
       isResponse: spec.side ? spec.side === 'response' : frame.direction === 'server',
       isComplete: frame.holes.length === 0,
       time: (this.#time = time ?? this.#time),
-      size: frame.incomplete?.size ?? bytes.length,
+      size: frame.incomplete?.size ?? sizeWithGaps(frame) ?? bytes.length,
       apiKey,
       version,
       correlationId,

@@ -1,0 +1,165 @@
+/** Rows that a dump leaves out: nothing is decoded across the gap, and the whole frames and batches after it are read. */
+import * as fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { concat } from '../../bytes/byte-arrays.ts'
+import { assessFrame } from '../assess-frame.ts'
+import { diagnoseFound, encodeFrame, encodeRecords, findFrames, hexEncode, utf8Encode } from '../../index.ts'
+import type { FoundFrame } from '../../index.ts'
+import { hexyl, od, xxd } from '../../testdata/paste/dump-writers.ts'
+import { anyOf, RECORDED, withInt32 } from '../../testdata/paste/recorded.ts'
+import { WRITERS } from '../../testdata/paste/writers.ts'
+import { runs } from '../../testdata/runs.ts'
+import { hasRequestHeader } from '../../input/proof/whole-frames.ts'
+import { startsValidRecords } from '../../records/valid-records.ts'
+
+const ROW = 16
+type Dump = (bytes: Uint8Array) => string
+
+const DUMPS: Record<string, Dump> = {
+  ...Object.fromEntries(
+    ['xxd', 'hexdump -C', 'wireshark', 'tcpdump -X', 'Netty', 'hexdump', 'od -b', 'od'].map((name) => [
+      name,
+      WRITERS[name]!,
+    ]),
+  ),
+  'xxd -g1': (bytes) => xxd(bytes, { unit: 1, size: ROW }),
+  'xxd -e': (bytes) => xxd(bytes, { unit: 4, size: ROW, little: true }),
+  'od -Ax -tx1': (bytes) => od(bytes, 'x1', 16, ROW),
+  'od -Ad -tx1': (bytes) => od(bytes, 'x1', 10, ROW),
+  'od -tx1': (bytes) => od(bytes, 'x1', 8, ROW),
+  'od -tu1': (bytes) => od(bytes, 'u1', 8, ROW),
+  'od -c': (bytes) => od(bytes, 'c', 8, ROW),
+  hexyl: (bytes) => hexyl(bytes, 'unicode'),
+}
+const MARKERS = [[], [''], ['...'], ['[snip]'], ['  ⋮'], ['<more of the same>'], ['(3 lines omitted)'], ['', '[...]', '']]
+
+interface Gap {
+  readonly start: number
+  readonly end: number
+}
+
+/** Undefined if a star stands for some rows. */
+function shorten(bytes: Uint8Array, dump: Dump, gaps: readonly Gap[], marker: readonly string[]): string | undefined {
+  const lines = dump(bytes).split('\n')
+  if (lines.some((line) => /^\W?\*/.test(line))) return undefined
+  const first = lines.findIndex((line) => /^\W?(?:0x)?0000/.test(line))
+  for (const { start, end } of gaps.toReversed()) lines.splice(first + start / ROW, (end - start) / ROW, ...marker)
+  return lines.join('\n')
+}
+
+/** Whole rows, with one row before them and two after them. */
+function gapIn(bytes: Uint8Array, [position, length]: readonly [number, number]): Gap {
+  const rows = Math.ceil(bytes.length / ROW) - 3
+  const first = 1 + (position % rows)
+  return { start: ROW * first, end: ROW * Math.min(first + length, rows + 1) }
+}
+const PLACE = fc.noBias(fc.tuple(fc.nat(10_000), fc.integer({ min: 1, max: 6 })))
+
+const framesIn = async (text: string): Promise<FoundFrame[]> => Array.fromAsync((await findFrames(text)).frames)
+
+const listProblems = (frame: FoundFrame): string[] =>
+  assessFrame(diagnoseFound(frame)).entries.flatMap(({ code, severity, kind }) =>
+    kind === 'problem' && severity !== 'info' ? code : [],
+  )
+
+/** `units` are the frames or batches as they were sent. */
+function expectOwnBytes(found: readonly FoundFrame[], units: readonly Uint8Array[], gaps: readonly Gap[]): void {
+  const all = concat(units)
+  const printedOffset = (at: number): number =>
+    gaps.reduce((offset, { start, end }) => (offset >= start ? offset + end - start : offset), at)
+  const decoded = found.filter(({ spec }) => spec.format !== 'reading:unrecognised')
+  const ranges = decoded.map(({ start, bytes }) => [printedOffset(start), printedOffset(start) + bytes.length] as const)
+  for (const [i, frame] of decoded.entries()) {
+    expect(hexEncode(frame.bytes)).toBe(hexEncode(all.subarray(...ranges[i]!)))
+    if (frame.sure) expect(listProblems(frame)).toEqual(frame.spec.gap ? ['gap'] : [])
+  }
+  const starts: number[] = []
+  let start = 0
+  for (const { length } of units) {
+    const end = start + length
+    const isWhole = gaps.every((gap) => gap.end <= start || gap.start >= end)
+    // Only a size that leads to it, its checksum or its header shows where a unit begins.
+    const isAfterLostSize = starts.some((at) => gaps.some((gap) => at + 4 > gap.start && at < gap.end))
+    const showsStart = !isAfterLostSize || (starts.length % 2 === 0 && hasRequestHeader(all, start + 4)) || startsValidRecords(all.subarray(start))
+    if (isWhole && showsStart) expect(ranges.some(([from, to]) => from <= start && end <= to), `unit at ${start}`).toBe(true)
+    starts.push(start)
+    start = end
+  }
+  for (const [from] of ranges) expect(starts).toContain(from)
+}
+
+const EXCHANGES = RECORDED.filter(({ request, bytes }) => request && request.length < 400 && bytes.length > 12)
+
+const conversationOf = (count: number): fc.Arbitrary<Uint8Array[]> =>
+  fc
+    .array(anyOf(EXCHANGES), { minLength: count, maxLength: count })
+    .map((all) => all.flatMap(({ request, bytes }, i) => [withInt32(request!, 8, 700 + i), withInt32(bytes, 4, 700 + i)]))
+
+const batchOf = (index: number): Promise<Uint8Array> =>
+  encodeRecords([
+    {
+      baseOffset: BigInt(40 + 3 * index),
+      baseTimestamp: 1_790_000_000_000n,
+      maxTimestamp: 1_790_000_000_000n,
+      records: [0, 1, 2].map((i) => ({ key: null, value: utf8Encode(`ferry ${index + i} is on time`) })),
+    },
+  ])
+
+describe.each(Object.entries(DUMPS))('a shortened dump of %s', (_, dump) => {
+  const check = async (units: Uint8Array[], place: readonly [number, number], marker: string[]): Promise<void> => {
+    const bytes = concat(units)
+    const gap = gapIn(bytes, place)
+    const text = bytes.length > 4 * ROW ? shorten(bytes, dump, [gap], marker) : undefined
+    if (text !== undefined) expectOwnBytes(await framesIn(text), units, [gap])
+  }
+
+  it.each([1, 3])('has each frame of %i exchanges up to its gap', async (count) => {
+    await fc.assert(fc.asyncProperty(conversationOf(count), PLACE, anyOf(MARKERS), check), { numRuns: runs(48) })
+  })
+
+  it.each([1, 3])('has each of %i batches up to its gap', async (count) => {
+    const batches = await Promise.all(Array.from({ length: count }, (_, i) => batchOf(i)))
+    await fc.assert(fc.asyncProperty(fc.constant(batches), PLACE, anyOf(MARKERS), check), { numRuns: runs(48) })
+  })
+})
+
+it.each(['frames', 'batches'])('500 %s with 40 gaps keep all that is whole', async (kind) => {
+  const units =
+    kind === 'frames'
+      ? (await fc.sample(conversationOf(250), { numRuns: 1, seed: 1 }))[0]!
+      : await Promise.all(Array.from({ length: 500 }, (_, i) => batchOf(i)))
+  const gaps = Array.from({ length: 40 }, (_, i) => ({ start: ROW * (3 + 23 * i), end: ROW * (4 + 23 * i + (i % 9)) }))
+  expectOwnBytes(await framesIn(shorten(concat(units), DUMPS.xxd!, gaps, [])!), units, gaps)
+})
+
+const login = encodeFrame({
+  side: 'request',
+  apiKey: 36,
+  version: 1,
+  header: { correlationId: 3, clientId: 'a-client-with-a-long-name-of-its-own' },
+  body: { authBytes: utf8Encode('\0alice\0correct-horse-battery-staple') },
+})
+
+it('a password after the gap still makes the text secret', async () => {
+  const [frame] = await framesIn(shorten(login, DUMPS.xxd!, [{ start: 32, end: 48 }], ['...'])!)
+  expect([frame!.bytes.length, frame!.hasSecrets]).toEqual([32, true])
+})
+
+it('a gap of unknown length ends its frame, and a later request is still read', async () => {
+  const text = `${hexEncode(login.subarray(0, 24), ' ')} ... ${hexEncode(concat([login.subarray(60), login]), ' ')}`
+  const frames = await framesIn(text)
+  expect(frames.map(({ bytes, spec }) => [bytes.length, spec.gap])).toEqual([
+    [24, {}],
+    [login.length, undefined],
+  ])
+})
+
+it.each([
+  ['its gaps', { gaps: [{ at: 24, length: 10 }] }],
+  ['only the sentence of earlier releases', { problems: ['The input lacks 10 bytes of the frame at offset 24.'] }],
+])('a saved frame with %s is decoded up to the gap', async (_, gaps) => {
+  const hex = hexEncode(concat([login.subarray(0, 24), login.subarray(34)]))
+  const line = { dir: 'request', apiKey: 36, version: 1, hex, size: login.length, complete: false, ...gaps }
+  const [frame] = await framesIn(JSON.stringify(line))
+  expect([frame!.bytes.length, frame!.spec.gap, listProblems(frame!)]).toEqual([24, { length: 10 }, ['gap']])
+})
