@@ -1,5 +1,12 @@
 /** `wirescope tap`: forwards between clients and brokers, and shows every frame in the terminal and in a page. */
-import { type ConversationWriter, FactReader, loadCodecs, topicIndexOf, toRecordFrame } from '../../codec/index.ts'
+import {
+  type ConversationWriter,
+  FactReader,
+  formatQuantity,
+  loadCodecs,
+  topicIndexOf,
+  toRecordFrame,
+} from '../../codec/index.ts'
 import { SECRETS_ADVICE } from '../process/secrets-advice.ts'
 import { flagOption, sizeOption, textOption } from '../process/arguments.ts'
 import { type Arguments, type Command, EXIT, UsageError } from '../process/command.ts'
@@ -92,7 +99,7 @@ async function tap(args: Arguments, io: Io): Promise<number> {
   })
   const printed = whileOutputIsOpen(() => print(buffer, writer, supply, io))
   const name = textOption(args, 'write')
-  let recorded: Promise<void> | undefined
+  let recorded: Promise<boolean> | undefined
   const ending = new AbortController()
   let page: Page | undefined
   try {
@@ -121,7 +128,7 @@ async function tap(args: Arguments, io: Io): Promise<number> {
     clearTimeout(timer)
     await page?.close()
   }
-  return EXIT.decoded
+  return (await recorded) === false ? EXIT.broken : EXIT.decoded
 }
 
 /** Prints what the tap sees, until it ends. */
@@ -151,15 +158,20 @@ async function print(buffer: FrameBuffer, writer: ConversationWriter, supply: Sc
   for (const note of writer.listNotes(supply.advice)) if (!note.endsWith(SECRETS_ADVICE)) io.note(note)
 }
 
-/** Writes what the tap sees into a file, until it ends. A full disk ends only the file. */
-async function record(buffer: FrameBuffer, file: OutputFile, io: Io): Promise<void> {
+/** Writes what the tap sees into a file, until it ends. A full disk ends only the file. True if the file has it all. */
+async function record(buffer: FrameBuffer, file: OutputFile, io: Io): Promise<boolean> {
+  let lost = 0
+  const onLost = (count: number): void => void (lost += count)
   try {
     try {
-      for await (const bytes of captureStream(buffer)) await file.write(bytes)
+      for await (const bytes of captureStream(buffer, { onLost })) await file.write(bytes)
     } finally {
       await file.close()
     }
   } catch (error) {
     io.note(`The capture is truncated, because writing failed: ${(error as Error).message}`)
+    return false
   }
+  if (lost > 0) io.note(`The capture lacks ${formatQuantity(lost, 'frame')}: writing was too slow. Raise --keep.`)
+  return lost === 0
 }

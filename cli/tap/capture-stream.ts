@@ -13,8 +13,17 @@ async function within<Result>(timeoutMs: number, promise: Promise<Result>): Prom
   return Promise.race([promise, timeout]).finally(() => clearTimeout(timer))
 }
 
+interface CaptureOptions {
+  readonly skipsCleared?: boolean
+  /** Gets the number of frames that the buffer has dropped before they were written. */
+  readonly onLost?: (count: number) => void
+}
+
 /** With `skipsCleared`, it leaves out the frames that were cleared in a page. */
-export async function* captureStream(buffer: FrameBuffer, skipsCleared = false): AsyncGenerator<Uint8Array> {
+export async function* captureStream(
+  buffer: FrameBuffer,
+  { skipsCleared = false, onLost }: CaptureOptions = {},
+): AsyncGenerator<Uint8Array> {
   const { list } = buffer
   // The buffer's frames are masked already.
   const writer = new ConversationWriter(list, { format: 'pcapng', showSecrets: true })
@@ -24,8 +33,10 @@ export async function* captureStream(buffer: FrameBuffer, skipsCleared = false):
     if ('bytes' in entry) {
       time = list.time(entry.index)
       writer.take(entry.index, entry.bytes, [])
-    } else if ('lost' in entry) writer.remark(describeLostFrames(entry.lost), time)
-    else if (entry.closed) {
+    } else if ('lost' in entry) {
+      writer.remark(describeLostFrames(entry.lost), time)
+      onLost?.(entry.lost)
+    } else if (entry.closed) {
       // A reader must also learn of a connection that the tap itself has ended.
       const { closed = { by: 'client', reset: false, time } } = entry.closed
       time = closed.time

@@ -42,7 +42,7 @@ export function tapRoutes({ buffer, tap }: TapSource): Routes {
     'GET /live/frames': (response) => {
       const summary = { ...tap, dropped: buffer.dropped, since: Math.round(buffer.list.start / 1000) }
       response.writeHead(200, { 'content-type': 'application/octet-stream', 'x-wirescope-tap': asciiJson(summary) })
-      return pipeline(Readable.from(captureStream(buffer, true)), response)
+      return pipeline(Readable.from(captureStream(buffer, { skipsCleared: true })), response)
     },
     'POST /live/clear': (response) => {
       buffer.cleared = buffer.list.length
