@@ -2,7 +2,7 @@
 import { API, ERROR } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { ErrorGuide } from '../catalog/errors/error-guide.ts'
-import { describeFalseSize, describeRejection } from '../input/format-input.ts'
+import { describeFalseCount, describeFalseSize, describeRejection } from '../input/format-input.ts'
 import { DECODING_GUIDES } from './decoding-guides.ts'
 import type { PlainCondition, Subject } from './find-conditions.ts'
 import { beginsSaslToken, describeUnknownKey } from './unknown-key.ts'
@@ -335,12 +335,26 @@ export function getConditionGuide(subject: Subject): ConditionGuide {
       const causes = subject.meaning.protocol === 'tls' ? [SECURITY_MISMATCH] : []
       return { name: 'Not a size', routine, meaning: describeFalseSize(subject.size, subject.meaning), causes }
     }
+    case 'unreadable-response': {
+      const guide = GUIDES[subject.condition]
+      if (!('count' in subject)) return guide
+      const causes = [...guide.causes.slice(0, 2), { title: 'The response belongs to another request' }]
+      return { ...guide, meaning: describeFalseCount(subject.count, subject.meaning), causes }
+    }
     case 'rejected-version': {
       const name = `${subject.api} v${subject.version} not supported`
       return { name, routine, meaning: describeRejection(subject.api, subject.version), causes: [] }
     }
-    case 'unreadable-request':
-      return { routine, ...describeUnreadable(subject.api, subject.version) }
+    case 'unreadable-request': {
+      const guide = { routine, ...describeUnreadable(subject.api, subject.version) } as const
+      if (subject.field === undefined) return guide
+      // To get as far as a field, the broker must know the API and its version.
+      const cause = {
+        ...MALFORMED_REQUEST,
+        title: `The field ${subject.field}, or one before it, is missing or malformed`,
+      }
+      return { ...guide, meaning: `${guide.meaning} Parsing stopped at the field ${subject.field}.`, causes: [cause] }
+    }
     default:
       return GUIDES[subject.condition]
   }

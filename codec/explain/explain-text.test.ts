@@ -314,3 +314,36 @@ it('sends the reader of a broker’s line about a corrupt index to the directory
   const { client, answers } = explainText('WARN Corrupt index found, index file /data/a-0/0.index (kafka.log.Log)')!
   expect(wayToBytes(client, answers).advice).toContain('Open the partition’s directory')
 })
+
+describe('a field that cannot be read', () => {
+  const SCHEMA = 'org.apache.kafka.common.protocol.types.SchemaException: Error reading field'
+  const REJECTED = 'InvalidRequestException: Error getting request for apiKey: HEARTBEAT, apiVersion: 3'
+
+  it.each([
+    `${SCHEMA} 'responses': Error reading array of size 1869767781, only 52 bytes available`,
+    'RuntimeException: Tried to allocate a collection of size 1869767781, but there are only 5 bytes remaining.',
+  ])('has lost its place if the count spells text: %s', (text) => {
+    const [answer, ...others] = explainText(text)!.answers
+    expect([answer!.condition, others]).toEqual(['unreadable-response', []])
+    expect(answer!.meaning).toContain('is not a count: its four bytes, 6f 72 64 65, are the text "orde"')
+    expect(answer!.causes[0]!.title).toContain('another version')
+  })
+
+  it('is no false size in a request either, but a frame’s size stays one', () => {
+    expect(found(`${REJECTED}\nCaused by: ${SCHEMA} 'a': Error reading array of size 1869767781`)).toEqual([
+      'unreadable-request',
+    ])
+    expect(found('Invalid receive (size = 1869767781 larger than 104857600)')).toEqual(['false-size'])
+  })
+
+  it('is the cause of the rejected request above it, and of no other', () => {
+    const other = REJECTED.replace('HEARTBEAT', 'METADATA')
+    const { answers } = explainText(
+      `${other}\n${REJECTED}\nCaused by: ${SCHEMA} 'member_id': java.nio.BufferUnderflowException`,
+    )!
+    expect(answers.map(({ causes }) => causes[0]!.title)).toEqual([
+      'The broker lacks this API or version',
+      'The field member_id, or one before it, is missing or malformed',
+    ])
+  })
+})

@@ -53,6 +53,8 @@ const MAX_INT32 = 0x7fffffff
 
 export interface FalseSize extends Range {
   readonly meaning: SizeMeaning
+  /** Whether it was read inside a message, as the size of an array, a string or bytes. */
+  readonly isInMessage: boolean
 }
 
 export function* findFalseSizes(text: string): Generator<FalseSize> {
@@ -69,9 +71,14 @@ export function* findFalseSizes(text: string): Generator<FalseSize> {
     // Four arbitrary letters are chance unless the number is called a size, or compared with one.
     const isSize =
       meaning.protocol === 'text' ? isCalledSize(before, after) : isAlone || ABOUT_SIZES.test(before + after)
-    if (isSize) yield { start, end, meaning }
+    const isInMessage = FIELD_BEFORE.test(before)
+    // Inside a message, the start of another protocol is a coincidence.
+    if (isInMessage ? meaning.protocol !== 'tls' : isSize) yield { start, end, meaning, isInMessage }
   }
 }
+
+/** As Java's parsers name the size of a field. A frame's size has other words. */
+const FIELD_BEFORE = /\b(?:reading (?:byte )?(?:array|bytes)|allocate a collection) of (?:size )?$/i
 
 const SIZE_BEFORE =
   /(?:size|length|\blen|\bbytes|frame|message|payload|receive|response|request)\W{0,4}(?:(?:of|is|was|too|large|long|big|invalid)\W{1,4}){0,3}$/i

@@ -40,8 +40,13 @@ export const readUnsupportedVersion: FormReader = (source) => {
 }
 
 export const readSizeInMessage: FormReader = (source, forced) => {
-  const facts = Array.from(findFalseSizes(source.text), ({ start, end, meaning }): InputFact => {
-    return { name: 'size', value: source.text.slice(start, end), meaning, line: source.lineAt(start) + 1 }
+  const facts = Array.from(findFalseSizes(source.text), ({ start, end, meaning, isInMessage }): InputFact => {
+    return {
+      name: isInMessage ? 'count' : 'size',
+      value: source.text.slice(start, end),
+      meaning,
+      line: source.lineAt(start) + 1,
+    }
   })
   if (facts.length > 0) return understood({ kind: 'size-in-message', facts })
   if (forced === undefined) return undefined
