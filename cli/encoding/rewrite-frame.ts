@@ -10,6 +10,7 @@ import {
   type Layout,
   loadCodecs,
   responseSpec,
+  toJsonPath,
   withSize,
 } from '../../codec/index.ts'
 import { checkVersion, findApi } from '../process/arguments.ts'
@@ -86,7 +87,13 @@ async function convert(
       : `${field.name} in ${message} is derived from ${origin}.`
   })
   const bytes = result.bytes.subarray(frame.lacksSize === true ? SIZE_BYTES : 0)
-  return { frame: { ...frame, bytes, version }, notes: [...new Set(notes)] }
+  const converted = { ...frame, bytes, version }
+  if (frame.side === 'request') {
+    const { findNewRejection } = await import('./new-rejection.ts')
+    const broken = findNewRejection(decode(frame), decode(converted))
+    if (broken) throw refusal(`brokers would reject its ${toJsonPath(broken.path)}. ${broken.rule} ${remedy}`)
+  }
+  return { frame: converted, notes: [...new Set(notes)] }
 }
 
 async function setHeaderField(

@@ -147,3 +147,39 @@ it.each([
 ])('says which option of "%s" has no effect', async (line, note) => {
   expect((await runWith(line.split(' '), V0)).notes).toContain(note)
 })
+
+describe('encode --version and the rules of brokers', () => {
+  const partitions = [{ partitionIndex: 0, timestamp: -3 }]
+
+  it.each([
+    ['0000001b000e0003000000010001630001670000000100016dffff00000000', 5, '.body.protocol'],
+    ['0000000b0012000200000001000163', 3, '.body.clientSoftwareName'],
+    [
+      frameOf('request', 68, 0, {
+        groupId: 'g',
+        rebalanceTimeoutMs: 1,
+        subscribedTopicNames: ['a'],
+        topicPartitions: [],
+      }),
+      1,
+      '.body.memberId',
+    ],
+    [frameOf('request', 2, 7, { replicaId: -1, topics: [{ name: 'a', partitions }] }), 6, '.timestamp'],
+  ])('refuses %s as v%i, and names %s', async (hex, version, field) => {
+    const { status, out, notes } = await encode(await list('decode', hex), '--version', String(version))
+    expect([status, out]).toEqual([1, ''])
+    expect(notes).toContain(field)
+  })
+
+  it('converts a request that was rejected before', async () => {
+    const unnamed = frameOf('request', 18, 3, { clientSoftwareName: '', clientSoftwareVersion: '' })
+    expect((await encode(await list('decode', unnamed), '--version', '4')).status).toBe(0)
+  })
+
+  it('keeps the success of UpdateFeatures', async () => {
+    const featureUpdates = [{ feature: 'metadata.version', maxVersionLevel: 20, upgradeType: 1 }]
+    const json = await list('frames', frameOf('request', 57, 2, { featureUpdates }), frameOf('response', 57, 2, {}))
+    const results = [{ feature: 'metadata.version', errorCode: 0, errorMessage: null }]
+    expect((await encode(json, '--version', '1')).out.split('\n')[1]).toBe(frameOf('response', 57, 1, { results }))
+  })
+})

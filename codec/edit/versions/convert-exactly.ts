@@ -12,7 +12,7 @@ type ExactConversion =
   | { readonly unknown: string }
 
 /** As jq writes it. */
-const toJsonPath = (path: string): string =>
+export const toJsonPath = (path: string): string =>
   `.${path}`.replace(/\.[A-Z]/g, (start) => start.toLowerCase()).replace(/tagged_fields$/, '_unknownTaggedFields')
 
 /**

@@ -41,6 +41,11 @@ const REPEATED: Readonly<Record<string, Repetition>> = {
     if (!first || hasError(response)) return undefined
     return [{ memberId: first.memberId, groupInstanceId: first.groupInstanceId, errorCode: 0 } as StructValue]
   },
+  // Before v2, the admin client fails each feature that has no result.
+  'UpdateFeaturesResponse body.Results': ({ featureUpdates }, response) =>
+    hasError(response)
+      ? undefined
+      : structsIn(featureUpdates).map(({ feature }) => ({ feature, errorCode: 0, errorMessage: null }) as StructValue),
 }
 
 function findRepetition(message: string, path: string, { name, key }: ResolvedField): Repetition | undefined {
