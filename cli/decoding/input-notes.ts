@@ -1,10 +1,9 @@
 /** Notes about the input besides its frames, in sentences. */
-import type { FoundInput, InputChunk, ParsedInput } from '../../codec/index.ts'
+import { describeSkips, type FoundInput, type InputChunk, type ParsedInput, placeHoles } from '../../codec/index.ts'
 import {
   describeCaveats,
   describeReading,
   formatQuantity,
-  formatSkipReason,
   formatUnderstood,
   formatUnexplained,
   hexDigits,
@@ -40,10 +39,11 @@ export function inputNotes({ input, refused, leftOut }: FoundInput, isExplained 
 
 const holesIn = (chunks: readonly InputChunk[]): string[] =>
   chunks.flatMap(({ bytes, holes }, chunk) => {
-    const firstReplaced = holes.find(({ isReplaced }) => isReplaced)
-    return holes.flatMap((hole) => {
+    const placed = placeHoles(holes, bytes.length)
+    const firstReplaced = placed.find(({ isReplaced }) => isReplaced)
+    return placed.flatMap((hole) => {
       const where = `0x${hexDigits(hole.at)}${chunks.length === 1 ? '' : ` of chunk ${chunk + 1}`}`
-      const place = hole.at === bytes.length ? `at its end, from ${where} on` : `before ${where}`
+      const place = hole.isAtEnd ? `at its end, from ${where} on` : `at ${where}`
       if (!hole.isReplaced) return `The text omits ${hole.length === undefined ? '' : `${hole.length} `}bytes ${place}.`
       return hole === firstReplaced
         ? `The text has replacement characters (U+FFFD) in place of bytes, from ${where} on.`
@@ -66,15 +66,13 @@ export const skippedIn = ({ skipped }: Pick<ParsedInput, 'skipped'>, showSecrets
 
 /** The parts of the text that are not bytes, a line for each; none for parts without a letter or digit. */
 export function skippedText(parts: ParsedInput['skipped'], paint: Paint, showSecrets: boolean, unlisted = 0): string[] {
-  const skipped = parts.filter(
+  const skipped = describeSkips(parts).filter(
     ({ text, why }) => why !== 'system-call' && why !== 'line-prefix' && (text === MASK || /[\p{L}\p{N}]/u.test(text)),
   )
   if (skipped.length === 0) return []
   const more = Math.max(0, skipped.length - MAX_SKIPS) + unlisted
-  const describe = ({ text, why }: (typeof skipped)[number]): string =>
-    showSecrets
-      ? `${quotedText(text, MAX_SKIP_LENGTH)} ${paint('dim', `(${formatSkipReason(why)})`)}`
-      : formatSkipReason(why)
+  const describe = ({ text, reason }: (typeof skipped)[number]): string =>
+    showSecrets ? `${quotedText(text, MAX_SKIP_LENGTH)} ${paint('dim', `(${reason})`)}` : reason
   return [
     `${paint('bold', 'Skipped text:')}${showSecrets ? '' : paint('dim', ' (--show-secrets quotes it)')}`,
     ...skipped.slice(0, MAX_SKIPS).map((part) => `  line ${part.line}, column ${part.column}: ${describe(part)}`),

@@ -1,8 +1,9 @@
 /** Opens the input of `decode`. A capture is read as by `wirescope frames`, and any other input as a paste. */
 import {
   captureForm,
-  type FindOptions,
+  checkWholeSize,
   findFramesInFile,
+  type FindOptions,
   type FoundSection,
   FrameFinder,
   FrameList,
@@ -33,12 +34,15 @@ export async function openFrames(
   const isRaw = options.form === 'binary'
   const input = await openInput(content ?? file, io, progress, isRaw)
   // A dump such as that of `tcpdump -X` can be decrypted too.
-  if (!captureForm(input.head) && (inputs.keyLogs.size === 0 || isRaw))
+  if (!captureForm(input.head) && (inputs.keyLogs.size === 0 || isRaw)) {
+    // Only text is read in sections.
+    if (!input.text && file !== undefined) checkWholeSize(io.sizeOf?.(file) ?? 0)
     return {
       sections: findFramesInFile(input, { ...options, explainsErrors: true }, SECTION_LENGTH),
       isCapture: false,
       isDamaged: input.isDamaged,
     }
+  }
   // Most inputs are texts, which start sooner without the readers of captures.
   const { findInCapture } = await import('./find-in-capture.ts')
   const list = new FrameList()

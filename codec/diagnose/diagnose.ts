@@ -125,7 +125,8 @@ export function diagnose(
   const others = candidates.filter((one) => !sameSpec(one.spec, found.spec))
   const request = isRequestOf(requestLayout, plain) ? requestLayout : undefined
   const { opened: layout } = probe
-  const proposed = hasNoFrame || spec.gap ? [] : withDoubts(probe, explanationsOf(probe, others, chosen, expectedId, request))
+  const proposed =
+    hasNoFrame || spec.gap ? [] : withDoubts(probe, explanationsOf(probe, others, chosen, expectedId, request))
   const explanations = proposed.filter((one) => !quotesSecret(one, layout))
   const causes = explanations.filter(({ doubt }) => doubt !== 'cut')
   const cause = rootCauseOf(plain, causes, foreign, lacksSize)

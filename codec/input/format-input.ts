@@ -8,14 +8,15 @@ import { quotedText, visibleText } from '../bytes/visible-text.ts'
 import { getApi } from '../catalog/apis.ts'
 import { MASK } from '../layout/secrets.ts'
 import { textHasSecrets } from '../nested/secrets/text-secrets.ts'
-import type {
-  InputChunk,
-  InputForm,
-  InputProblem,
-  InputProblemCode,
-  OddNumber,
-  ParsedInput,
-  SkipReason,
+import {
+  type InputChunk,
+  type InputForm,
+  type InputProblem,
+  type InputProblemCode,
+  type InputSkip,
+  type OddNumber,
+  type ParsedInput,
+  type SkipReason,
 } from './model/parsed-input.ts'
 import type { PrintedNote, PrintedRecord } from './model/printed-record.ts'
 import type { SizeMeaning, Understood } from './model/understood.ts'
@@ -117,7 +118,22 @@ const REASONS: Record<SkipReason, string> = {
 }
 
 /** Why a part of the text was skipped, in a few words. */
-export const formatSkipReason = (why: SkipReason): string => REASONS[why]
+/** Several numbers in a row, escapes, or a long word of hex or base64. */
+const LIKE_BYTES = /(?:\b(?:0x)?[\da-f]{1,3}[ ,:]{1,3}){4}|\b(?=[a-f]*\d)[\da-f]{8}|\\x[\da-f]{2}|AAA[\w+/]{9}/i
+
+/** Skipped parts that may be bytes come first, and say so: their text is often not quoted. */
+export function describeSkips<Skip extends InputSkip>(parts: readonly Skip[]): (Skip & { reason: string })[] {
+  const mayBeBytes = ({ why, text }: Skip): boolean => UNPROVEN.includes(why) && LIKE_BYTES.test(text)
+  return [
+    ...parts
+      .filter(mayBeBytes)
+      .map((part) => ({ ...part, reason: `${REASONS[part.why]}, with what looks like bytes` })),
+    ...parts.filter((part) => !mayBeBytes(part)).map((part) => ({ ...part, reason: REASONS[part.why] })),
+  ]
+}
+
+/** The other parts are known to be no bytes of a frame. */
+const UNPROVEN: readonly SkipReason[] = ['prose', 'comment', 'code', 'words-around-a-dump']
 
 const NOTES: Record<PrintedNote, string | false> = {
   base64:
@@ -211,7 +227,9 @@ interface DescribedInput extends Pick<ParsedInput, 'form' | 'skipped'> {
 /** What a text without bytes says: the most important first. */
 export function formatUnderstood({ kind, facts }: Understood): string[] {
   if (kind === 'size-in-message')
-    return facts.flatMap(({ value, meaning }) => (meaning ? describeFalseSize(value, meaning) : []))
+    return facts.flatMap(({ name, value, meaning }) =>
+      meaning ? (name === 'count' ? describeFalseCount : describeFalseSize)(value, meaning) : [],
+    )
   if (kind === 'unsupported-version')
     return [
       ...facts.map(({ name, value }) => describeRejection(name, value)),
@@ -242,6 +260,9 @@ export function describeRejection(name: string, value: string): string {
 
 export const describeFalseSize = (value: string, meaning: SizeMeaning): string =>
   `The size ${value} is not a size: its four bytes, ${spaced(meaning.hex)}, are ${whatItIs(meaning)}.`
+
+export const describeFalseCount = (value: string, { hex, text }: SizeMeaning): string =>
+  `The count ${value} is not a count: its four bytes, ${spaced(hex)}, are the text ${quoted(text)}. The parser has lost its place in the message.`
 
 const spaced = (hex: string): string => hex.replace(/..(?=.)/g, '$& ')
 

@@ -68,13 +68,18 @@ async function* decompressAtOnce(codec: StreamCodec, chunks: Chunks): AsyncGener
   if (damage) throw damage
 }
 
+/** Throws InputError for an input that is too large to be read at once. */
+export function checkWholeSize(size: number): void {
+  if (size > MAX_BYTES)
+    throw new InputError('The input exceeds the limit of 2 GiB for raw frames and zstd files. Split it.')
+}
+
 /** All bytes at once. Throws InputError. */
 export async function readAllBytes(chunks: Chunks): Promise<Uint8Array> {
   const parts: Uint8Array[] = []
   let length = 0
   for await (const chunk of chunks) {
-    if ((length += chunk.length) > MAX_BYTES)
-      throw new InputError('The input exceeds the limit of 2 GiB for raw frames and zstd files. Split it.')
+    checkWholeSize((length += chunk.length))
     parts.push(chunk.slice())
   }
   return parts.length === 1 ? parts[0]! : concat(parts)

@@ -8,9 +8,10 @@ import {
   formatNewline,
   formatUnderstood,
   hexDigits,
+  type InputProblem,
   isAnsweredByErrors,
   isInputProblem,
-  type InputProblem,
+  placeHoles,
   type Range,
 } from '../../../codec/index.ts'
 import { Button } from '../../ui/button.tsx'
@@ -107,15 +108,12 @@ function Problem({ problem }: { readonly problem: InputProblem }) {
 
 /** Remarks on missing bytes, and on records that a request log omits. */
 function Remarks({ parsed, found }: { readonly parsed: RecognisedInput; readonly found: InputResult }) {
-  const all = parsed.chunks.flatMap((chunk) =>
-    chunk.holes.map((hole) => ({ ...hole, isAtEnd: hole.at === chunk.length })),
-  )
+  const all = parsed.chunks.flatMap((chunk) => placeHoles(chunk.holes, chunk.length))
   const holes = all.filter(({ isReplaced }) => !isReplaced)
   const omitted = holes.slice(0, MAX_LISTED_HOLES).map(({ at, length, isAtEnd }) => {
     const amount = length === undefined ? 'some bytes' : formatCount(length, 'byte')
     return isAtEnd ? `${amount} from 0x${hexDigits(at)} to the end` : `${amount} at 0x${hexDigits(at)}`
   })
-  const shiftsOffsets = holes.some(({ isAtEnd }) => !isAtEnd)
   const newline = found.frames.find((frame) => frame.newline !== undefined)?.newline
   const leftOut = found.frames.reduce((sum, frame) => sum + frame.leftOut.length, 0)
   return (
@@ -128,9 +126,7 @@ function Remarks({ parsed, found }: { readonly parsed: RecognisedInput; readonly
         <Phrase as="p" className="paste-remark">
           The text omits {[...new Set(omitted)].join(', ')}
           {holes.length > omitted.length && ` and more in ${formatCount(holes.length - omitted.length, 'place')}`}.{' '}
-          {parsed.form === 'strace'
-            ? 'Run strace with -s 65536 to get whole buffers.'
-            : shiftsOffsets && 'Later offsets are shifted.'}
+          {parsed.form === 'strace' && 'Run strace with -s 65536 to get whole buffers.'}
         </Phrase>
       )}
       {describeCaveats(parsed.form, parsed.chunks).map((sentence) => (

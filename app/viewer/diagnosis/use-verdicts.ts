@@ -7,6 +7,7 @@ import type { DocumentSource } from '../../document/source.ts'
 import { repairedBytes, typedBytes } from '../grid/byte-writer.ts'
 import {
   type Diagnostic,
+  formatProblem,
   formatQuantity,
   isNested,
   isRefusalInLaterLayout,
@@ -189,8 +190,9 @@ const isOnlyTruncated = ({ layout: { problems } }: JudgedState): boolean =>
   problems.some(({ severity }) => severity === 'incomplete') && problems.every(({ severity }) => severity !== 'error')
 
 /** Bytes that only the text lacks are no mistake in the frame. */
-function judgeTruncated({ spec }: JudgedState, isGuess: boolean): Headline {
-  const note = `The text omits the rest of the frame.${isGuess ? ` ${describeGuess(spec)}` : ''}`
+function judgeTruncated({ spec, layout }: JudgedState, isGuess: boolean): Headline {
+  const gap = layout.problems.find(({ code }) => code === 'gap')
+  const note = `${gap ? formatProblem(gap) : 'The text omits the rest of the frame.'}${isGuess ? ` ${describeGuess(spec)}` : ''}`
   return { level: 'ok', isCalm: true, title: 'Truncated.', shortTitle: 'Truncated', note }
 }
 

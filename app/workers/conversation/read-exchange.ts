@@ -1,5 +1,24 @@
 /** Reads the bytes of one exchange, for display. */
-import { cutAtGap, decodeAs, describeSecrets, endpointsOf, findFrameSecrets, type FrameList, framesOf, type Gap, isFirst, listSecretMarks, marksFor, type RecordFrame, sidesOf, specOf, type StoredConversation, toRecordFrame, transactionMarkOf, worstOf } from '../../../codec/index.ts'
+import {
+  cutAtGap,
+  decodeAs,
+  describeSecrets,
+  endpointsOf,
+  findFrameSecrets,
+  type FrameList,
+  framesOf,
+  type Gap,
+  isFirst,
+  listSecretMarks,
+  marksFor,
+  type RecordFrame,
+  sidesOf,
+  specOf,
+  type StoredConversation,
+  toRecordFrame,
+  transactionMarkOf,
+  worstOf,
+} from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
 import type { ListAnalysis } from './list-analysis.ts'
 import type { ReadExchange } from './types.ts'

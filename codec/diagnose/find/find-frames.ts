@@ -159,7 +159,11 @@ export class FrameFinder {
       onProgress?.({ stage: 'frames', done, total: parts.length })
       const found = mayBePrintedValue(chunk, hasWords) ? literalAsValue(step.found, chunk) : step.found
       const own = frameOf(found, chunk, part.cut, spec, this.#secrets)
-      const frame = { ...(part.cut ? withRest(own, sliceWithHoles(chunk, part.start, part.cut.restEnd)) : own), start: part.start + recordsLengthWidth, reads }
+      const frame = {
+        ...(part.cut ? withRest(own, sliceWithHoles(chunk, part.start, part.cut.restEnd)) : own),
+        start: part.start + recordsLengthWidth,
+        reads,
+      }
       yield { frame: this.#otherForms.track(frame, this.#state.count - 1, form), steps: step.steps }
     }
   }
@@ -290,7 +294,10 @@ function frameOf(
   const isText = foreign && !BINARY_PROTOCOLS.includes(foreign.protocol)
   // Only its request shows that a response should have a size.
   const lacksSize =
-    !cut && frame.format === 'header+body' && stated.format === undefined && (frame.side === 'request' || partner !== undefined)
+    !cut &&
+    frame.format === 'header+body' &&
+    stated.format === undefined &&
+    (frame.side === 'request' || partner !== undefined)
   const spec: FrameSpec = {
     ...bareSpec(frame),
     ...(isText ? { format: 'reading:text' as const } : lacksSize && { lacksSize }),

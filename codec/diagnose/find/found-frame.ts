@@ -79,7 +79,7 @@ export interface FoundFrame extends InputContext {
    * @internal
    */
   readonly marks?: readonly SecretMark[]
-  /** The bytes of a line break after it, which belong to no frame. */
+  /** The bytes of a line break or of padding with zeros after it, which belong to no frame. */
   readonly newline?: number
   /** Offsets in the frame at which the input left bytes out. */
   readonly holes: readonly number[]

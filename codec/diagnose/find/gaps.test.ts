@@ -31,7 +31,16 @@ const DUMPS: Record<string, Dump> = {
   'od -c': (bytes) => od(bytes, 'c', 8, ROW),
   hexyl: (bytes) => hexyl(bytes, 'unicode'),
 }
-const MARKERS = [[], [''], ['...'], ['[snip]'], ['  ⋮'], ['<more of the same>'], ['(3 lines omitted)'], ['', '[...]', '']]
+const MARKERS = [
+  [],
+  [''],
+  ['...'],
+  ['[snip]'],
+  ['  ⋮'],
+  ['<more of the same>'],
+  ['(3 lines omitted)'],
+  ['', '[...]', ''],
+]
 
 interface Gap {
   readonly start: number
@@ -80,8 +89,15 @@ function expectOwnBytes(found: readonly FoundFrame[], units: readonly Uint8Array
     const isWhole = gaps.every((gap) => gap.end <= start || gap.start >= end)
     // Only a size that leads to it, its checksum or its header shows where a unit begins.
     const isAfterLostSize = starts.some((at) => gaps.some((gap) => at + 4 > gap.start && at < gap.end))
-    const showsStart = !isAfterLostSize || (starts.length % 2 === 0 && hasRequestHeader(all, start + 4)) || startsValidRecords(all.subarray(start))
-    if (isWhole && showsStart) expect(ranges.some(([from, to]) => from <= start && end <= to), `unit at ${start}`).toBe(true)
+    const showsStart =
+      !isAfterLostSize ||
+      (starts.length % 2 === 0 && hasRequestHeader(all, start + 4)) ||
+      startsValidRecords(all.subarray(start))
+    if (isWhole && showsStart)
+      expect(
+        ranges.some(([from, to]) => from <= start && end <= to),
+        `unit at ${start}`,
+      ).toBe(true)
     starts.push(start)
     start = end
   }
@@ -93,7 +109,9 @@ const EXCHANGES = RECORDED.filter(({ request, bytes }) => request && request.len
 const conversationOf = (count: number): fc.Arbitrary<Uint8Array[]> =>
   fc
     .array(anyOf(EXCHANGES), { minLength: count, maxLength: count })
-    .map((all) => all.flatMap(({ request, bytes }, i) => [withInt32(request!, 8, 700 + i), withInt32(bytes, 4, 700 + i)]))
+    .map((all) =>
+      all.flatMap(({ request, bytes }, i) => [withInt32(request!, 8, 700 + i), withInt32(bytes, 4, 700 + i)]),
+    )
 
 const batchOf = (index: number): Promise<Uint8Array> =>
   encodeRecords([
@@ -114,12 +132,12 @@ describe.each(Object.entries(DUMPS))('a shortened dump of %s', (_, dump) => {
   }
 
   it.each([1, 3])('has each frame of %i exchanges up to its gap', async (count) => {
-    await fc.assert(fc.asyncProperty(conversationOf(count), PLACE, anyOf(MARKERS), check), { numRuns: runs(48) })
+    await fc.assert(fc.property(conversationOf(count), PLACE, anyOf(MARKERS), check), { numRuns: runs(48) })
   })
 
   it.each([1, 3])('has each of %i batches up to its gap', async (count) => {
     const batches = await Promise.all(Array.from({ length: count }, (_, i) => batchOf(i)))
-    await fc.assert(fc.asyncProperty(fc.constant(batches), PLACE, anyOf(MARKERS), check), { numRuns: runs(48) })
+    await fc.assert(fc.property(fc.constant(batches), PLACE, anyOf(MARKERS), check), { numRuns: runs(48) })
   })
 })
 

@@ -13,6 +13,7 @@ import { missing } from '../../message/missing.ts'
 import { encodeRecords } from '../../records/record-set.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import type { ResolvedField, ResolvedMessage, ResolvedStruct, ResolvedType, Value } from '../../schema/types.ts'
+import { describe } from '../../bytes/scalars.ts'
 
 /** One frame of an entry. */
 export interface LoggedFrame {
@@ -31,13 +32,13 @@ export async function encodeLogEntry(entry: RequestLogEntry): Promise<LoggedFram
   const given = isObject(entry.requestHeader) ? entry.requestHeader : {}
   const { requestApiKey, requestApiVersion, correlationId = 0, clientId = null } = given
   const api = typeof requestApiKey === 'number' ? getApi(requestApiKey) : undefined
-  if (!api) throw new EncodeError('requestHeader.requestApiKey', 'the key of an API', String(requestApiKey))
+  if (!api) throw new EncodeError('requestHeader.requestApiKey', 'the key of an API', describeFound(requestApiKey))
   const { versions, apiKey } = api
   if (typeof requestApiVersion !== 'number' || requestApiVersion < versions.lo || requestApiVersion > versions.hi)
     throw new EncodeError(
       'requestHeader.requestApiVersion',
       `${String(versions.lo)} to ${String(versions.hi)}`,
-      String(requestApiVersion),
+      describeFound(requestApiVersion),
     )
   const emptyBatch = await encodeRecords([{ records: [] }])
   // A broker cannot parse an ApiVersions request that is newer than itself. It logs an empty one, and responds in v0.
@@ -60,6 +61,8 @@ export async function encodeLogEntry(entry: RequestLogEntry): Promise<LoggedFram
   const hasResponse = (entry.response ?? '') !== ''
   return hasResponse ? [request, frameOf('response', entry.response)] : [request]
 }
+
+const describeFound = (value: unknown): string => (value === undefined ? 'no such property' : describe(value))
 
 interface RestoreContext {
   /** The name of the message's schema. */

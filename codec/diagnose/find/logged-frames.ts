@@ -115,7 +115,10 @@ export class LoggedFrames {
         ...(frame.isGuess && { isTextGuessed: true }),
         ...contextOf(frame),
       }
-      yield { frame: this.otherForms.track(isCut ? withRest(found, { bytes, holes }) : found, index, frame.form), steps: layout.steps }
+      yield {
+        frame: this.otherForms.track(isCut ? withRest(found, { bytes, holes }) : found, index, frame.form),
+        steps: layout.steps,
+      }
     }
   }
 

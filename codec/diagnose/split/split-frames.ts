@@ -15,6 +15,7 @@ import { type Chosen, isOfUnknownApi, matchSize, requestAt, startsPartialBatch }
 import { askedBy, findUnsizedLayout } from '../recognise/response-layout.ts'
 import { findRequestHeader } from '../recognise/request-header.ts'
 import { CONVINCING_SCORE, MIN_UNSIZED_SCORE, PROVEN_VALUE } from '../weights.ts'
+import { countLeadingZeros } from '../../input/file/zero-padding.ts'
 
 /** A range of bytes that is one frame, or that no size divides. */
 export interface SplitPiece {
@@ -22,7 +23,7 @@ export interface SplitPiece {
   readonly end: number
   /** Whether it begins with a correct size, or with one that would be correct if the frame were not truncated. */
   readonly sized: boolean
-  /** The bytes of a line break after its end, as `echo` adds one. They are in no piece. */
+  /** The bytes of a line break after its end, as `echo` adds one, or of padding. They are in no piece. */
   readonly newline?: number
 }
 
@@ -71,9 +72,20 @@ export function splitFrames(
   if (!startsNext && needsMore(bytes.subarray(last.start), last.end - last.start, chosen, before)) return withRest
   // The bytes after the last complete frame must be the start of another one; otherwise the sizes were not sizes.
   const sized = bytes.length - at < 4 || startsFrame(bytes, at)
-  return sized || pieces.length > 1 || standsAlone(bytes, last.end, chosen, previousRequest)
-    ? [...pieces, { start: at, end: bytes.length, sized }]
-    : whole(false)
+  if (!sized && pieces.length === 1 && !standsAlone(bytes, last.end, chosen, previousRequest)) return whole(false)
+  return isPadding(bytes.subarray(last.end))
+    ? pieces.with(-1, { ...frame, newline: bytes.length - last.end })
+    : [...pieces, { start: at, end: bytes.length, sized }]
+}
+
+/** The body of a response can be all zeros too, but is shorter and does not end in a line break. */
+const MIN_ZEROS = { beforeNewline: 8, alone: 48 }
+
+/** The unused rest of a buffer, with the line break of the program that printed it. */
+function isPadding(rest: Uint8Array): boolean {
+  const zeros = countLeadingZeros(rest)
+  if (zeros === rest.length) return zeros >= MIN_ZEROS.alone
+  return zeros >= MIN_ZEROS.beforeNewline && zeros + countNewlineBytes(rest, zeros) === rest.length
 }
 
 /** Whether the first piece is a frame although none follows it. Any small number looks like the key and version of Produce. */

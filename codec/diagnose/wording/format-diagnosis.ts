@@ -18,6 +18,7 @@ import { int32At } from '../../bytes/numbers.ts'
 import { fieldNameOf } from '../../layout/path.ts'
 import { type SentenceContext, SENTENCES, TITLES } from './explanation-texts.ts'
 import { withRewriteAdvice } from './format-rewrite.ts'
+import { MAX_NEWLINE_BYTES } from '../../nested/values/damage.ts'
 
 const PROTOCOL_NAMES: Record<ForeignProtocol, (facts: ExplanationDetails) => string> = {
   'http-request': (f) => `an HTTP request (${f.line})`,
@@ -67,7 +68,9 @@ export const formatForeign = ({ protocol, facts }: Foreign): string => joinAdvic
 
 /** The note on a line break after a frame. */
 export const formatNewline = (count: number): string =>
-  `A newline (${formatQuantity(count, 'byte')}) follows the frame, as echo and editors add one. It was skipped; a broker would read it as the start of the next size.`
+  count > MAX_NEWLINE_BYTES
+    ? `Padding with zeros (${formatQuantity(count, 'byte')}) follows the frame, as in a buffer that was written in full. It was skipped; a broker would read it as the next size.`
+    : `A newline (${formatQuantity(count, 'byte')}) follows the frame, as echo and editors add one. It was skipped; a broker would read it as the start of the next size.`
 
 /** The words for a mistake in the whole frame need no number of places. */
 const countPlaces = (code: ExplanationCode, facts: ExplanationDetails = {}): number =>

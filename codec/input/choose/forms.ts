@@ -35,6 +35,8 @@ import { readToolOutput } from '../tools/tool-output.ts'
 import { readVersionList } from '../logs/version-list.ts'
 import { readDumpLog, readLoneSize, readSizeInMessage, readUnsupportedVersion } from '../prose/understood.ts'
 import { INPUT_FORMS, type ReaderName } from '../model/input-forms.ts'
+import { readWrappedBase64 } from '../plain/wrapped-base64.ts'
+import { readCommentedLists } from '../literals/commented-lists.ts'
 
 const PEM_PRIVATE_KEY = /^-----BEGIN ((?:[A-Z]{2,9} )?PRIVATE KEY)-----[ \t\r]*$/m
 
@@ -69,6 +71,7 @@ export const READERS: readonly FormReader[] = [
   readDumpLog,
   readLoneSize,
   readJoinedBase64,
+  readWrappedBase64,
   readOneString,
   readFollowStream,
   readFollowYaml,
@@ -88,6 +91,7 @@ export const READERS: readonly FormReader[] = [
   readBrokenBase64,
   readBase64InText,
   readOnlyWord,
+  readCommentedLists,
   readUnsupportedVersion,
   readSizeInMessage,
 ]
@@ -102,7 +106,14 @@ const readHex: FormReader = (source, forced) => {
 
 const readBase64Anywhere: FormReader = (source, forced) => {
   const whole = readBase64(source, forced)
-  return whole && 'problem' in whole ? (readJoinedBase64(source) ?? readBase64InText(source, forced) ?? whole) : whole
+  return whole && 'problem' in whole
+    ? (readJoinedBase64(source) ?? readWrappedBase64(source) ?? readBase64InText(source, forced) ?? whole)
+    : whole
+}
+
+const readList: FormReader = (source, forced) => {
+  const read = readNumberLists(source, forced)
+  return read && 'problem' in read ? (readCommentedLists(source) ?? read) : read
 }
 
 const readDump: FormReader = (source, forced) => {
@@ -121,7 +132,7 @@ const NAMED_READERS: Readonly<Record<ReaderName, FormReader>> = {
   strace: readStrace,
   follow: readFollowStream,
   yaml: readFollowYaml,
-  list: readNumberLists,
+  list: readList,
   bits: readBitStrings,
   buffer: readNodeBuffer,
   bufferJson: readNodeBufferJson,

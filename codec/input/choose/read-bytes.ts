@@ -9,7 +9,7 @@ import { findInexactRows } from '../dumps/inexact-rows.ts'
 import { problemAt, type ReaderResult } from '../model/form-reader.ts'
 import { ENTRY_READERS, readerOf, VERBATIM_READERS } from './forms.ts'
 import { LABEL_STEPS } from '../cleanup/line-labels.ts'
-import { withoutComments } from '../literals/comments.ts'
+import { MAX_COMMENTED_LENGTH, withoutComments } from '../literals/comments.ts'
 import { findUnreadMessages } from '../logs/unread-messages.ts'
 import { withPayloads } from '../packets/strip.ts'
 import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from '../model/parsed-input.ts'
@@ -33,8 +33,6 @@ export interface ByteOptions {
 
 /** Longer texts are not read again to find other forms that fit. */
 const MAX_COMPARED_LENGTH = 1 << 18
-/** Longer texts are not parsed twice. The readers of lists and of hex still skip their comments. */
-const MAX_COMMENTED_LENGTH = 1 << 19
 
 export function readBytes(pasted: SourceText, options: ByteOptions): Parsed {
   const found = readAfter(FIRST_STEPS, pasted, (source) => parseAmongSentences(source, options))

@@ -5,7 +5,7 @@ import { guessLink } from '../proof/dumped-packet.ts'
 import { directionOf } from '../proof/sides.ts'
 import { type FormReader, problemAt, Skips } from '../model/form-reader.ts'
 import type { SourceText } from '../model/source-text.ts'
-import { areFrames, beginWithFrame } from '../proof/whole-frames.ts'
+import { areFrames, beginWithFrame, beginWithRequest } from '../proof/whole-frames.ts'
 import type { StyleHint } from './infer-style.ts'
 import { type Block, readBlocks } from './read-blocks.ts'
 import { INPUT_FORMS } from '../model/input-forms.ts'
@@ -75,8 +75,13 @@ const endOf = ({ blocks }: Read): number => blocks.at(-1)?.end ?? 0
 
 const countBytes = ({ blocks }: Read): number => blocks.reduce((sum, { sink }) => sum + sink.length, 0)
 
-const beginsWell = ({ blocks: [first] }: Read): boolean =>
-  first !== undefined && first.bad === undefined && beginWithFrame(first.sink.view())
+/** A size can fit by chance where a gap is closed up, so only a request's header before it counts. */
+function beginsWell({ blocks: [first] }: Read): boolean {
+  if (!first || first.bad) return false
+  const bytes = first.sink.view()
+  const gap = first.sink.holes.find(({ at }) => at < bytes.length)
+  return gap ? beginWithRequest(bytes.subarray(0, gap.at)) : beginWithFrame(bytes)
+}
 
 const isWhole = ({ blocks }: Read): boolean =>
   blocks.length > 0 && blocks.every(({ sink, bad }) => bad === undefined && areFrames(sink.view()))

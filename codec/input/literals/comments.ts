@@ -10,6 +10,9 @@ const MARK =
 /** How code ends before a comment. After other text, `#` and the like are ordinary characters. */
 const END_OF_CODE = /(?:^|[,;[\]{}()<>+=\\"'`/]|\d\w*|\b[\da-f]{2,})$/i
 
+/** Longer texts are not parsed twice. The readers of lists and of hex still skip their comments. */
+export const MAX_COMMENTED_LENGTH = 1 << 19
+
 const MAIL_SIGNATURE = '-- '
 
 /** Removes the comments of source code, and notes beside the values of a list; undefined if there are none. */

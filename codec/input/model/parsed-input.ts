@@ -81,6 +81,16 @@ export interface InputHole {
   readonly isReplaced?: true
 }
 
+/** The holes with the offsets that a dump prints for them, which count the bytes that are missing before. */
+export function placeHoles(holes: readonly InputHole[], length: number): (InputHole & { isAtEnd: boolean })[] {
+  let missing = 0
+  return holes.map((hole) => {
+    const at = hole.at + missing
+    missing += hole.length ?? 0
+    return { ...hole, at, isAtEnd: hole.at === length }
+  })
+}
+
 /** A connection that a text names. */
 export interface InputConnection {
   /** The same for all chunks of a connection. */
@@ -167,6 +177,8 @@ export interface InputChunk extends InputContext {
    * @internal
    */
   readonly isGuess?: true
+  /** @internal For literals that were joined without proof: where each ends in the bytes. */
+  readonly literalEnds?: readonly number[]
   /**
    * Whether its first four bytes are a size that the text states apart from the others.
    * @internal

@@ -78,7 +78,9 @@ function slice(chunk: InputChunk, start: number, end: number): InputChunk {
   const whole = extentOf(chunk)
   const spans = chunk.spans?.slice(2 * start, 2 * end) ?? []
   const extent = { start: spans[0] ?? whole.end, end: spans[2 * (end - start) - 1] ?? whole.end }
-  const holes = chunk.holes.flatMap((hole) => (hole.at > start && hole.at < end ? { ...hole, at: hole.at - start } : []))
+  const holes = chunk.holes.flatMap((hole) =>
+    hole.at > start && hole.at < end ? { ...hole, at: hole.at - start } : [],
+  )
   return { bytes: chunk.bytes.subarray(start, end), holes, spans, extent }
 }
 

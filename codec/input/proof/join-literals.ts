@@ -29,7 +29,9 @@ export interface LiteralGroup<T> {
 /** A group's bytes. Literals that were joined without proof are a guess. */
 export function chunkOf({ literals, sink }: LiteralGroup<Literal>, direction?: InputDirection): InputChunk {
   const chunk = sink.chunk(direction)
-  return literals.length > 1 && !isProven(chunk.bytes) ? { ...chunk, isGuess: true } : chunk
+  if (literals.length === 1 || isProven(chunk.bytes)) return chunk
+  let end = 0
+  return { ...chunk, isGuess: true, literalEnds: literals.map((literal) => (end += literal.sink.length)) }
 }
 
 /** Divides neighbours that are not proven into groups. */

@@ -200,6 +200,8 @@ function withoutWords(text: string, extent: QuotedExtent): QuotedExtent {
 /** `b'` and similar prefixes, not the end of a word. */
 function isPrefix(text: string, at: number): boolean {
   if (at === 0 || !/[bBuUL$]/.test(text[at - 1]!)) return false
+  // A label can be printed directly before Python's bytes: `datab'\x00'`.
+  if (text[at - 1] === 'b' && text.startsWith('\\x', at + 1)) return true
   return at === 1 || !isWordPart(text.charCodeAt(at - 2)) || /\b[rR][bB]$/.test(text.slice(Math.max(0, at - 3), at))
 }
 

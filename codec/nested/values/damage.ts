@@ -19,7 +19,7 @@ export interface Suffix {
 /** Whether a time can start a Kafka Streams window. Small ones count too: topology tests start their clock at 0. */
 const isWindowTime = (ms: number): boolean => isRecentTime(ms) || (ms > 0 && ms < 2 ** 32 && ms % 1000 === 0)
 
-const MAX_NEWLINE_BYTES = 4
+export const MAX_NEWLINE_BYTES = 4
 
 /** The number of bytes of the line breaks at `start`. */
 export function countNewlineBytes(bytes: Uint8Array, start: number): number {

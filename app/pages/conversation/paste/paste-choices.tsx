@@ -3,13 +3,13 @@ import {
   CLIENT_LABELS,
   CLIENTS,
   describeReading,
-  type KafkaClient,
+  describeSkips,
   formatCount,
   formatNumber,
-  formatSkipReason,
   type InputForm,
   type InputProblem,
   isInputProblem,
+  type KafkaClient,
   listInputForms,
   type Range,
   visibleText,
@@ -103,16 +103,16 @@ function Skipped({ found, move }: SkippedProps) {
   const paste = usePaste()
   const isRevealed = usePasteState(({ text, revealed }) => revealed === text)
   const isShown = useView((view) => view.secretsShown) || isRevealed || !paste.documents.secrecyOf(found)
-  const skipped = isInputProblem(parsed) ? [] : parsed.skipped
+  const skipped = isInputProblem(parsed) ? [] : describeSkips(parsed.skipped)
   if (skipped.length === 0) return null
   return (
     <details className="paste-skipped">
       <summary>{skippedLines === 0 ? 'Ignored text' : `${formatCount(skippedLines, 'line')} skipped`}</summary>
       <ol>
-        {skipped.slice(0, MAX_LISTED_SKIPS).map(({ start, end, line, column, text, why }) => (
+        {skipped.slice(0, MAX_LISTED_SKIPS).map(({ start, end, line, column, text, why, reason }) => (
           <li key={`${start} ${why}`}>
             <button type="button" onClick={() => selectText(move({ start, end }))}>{`${line}:${column}`}</button>
-            <span>{formatSkipReason(why)}</span>
+            <span>{reason}</span>
             {isShown && <code>{visibleText(text.replace(/[ \t\r\n]+/g, ' '))}</code>}
           </li>
         ))}
