@@ -150,7 +150,8 @@ const MAX_SLICE_ENTRIES = 500
 
 /** Yields the buffered and future frames in order, until the tap has ended. Pages set `skipsCleared`. */
 export async function* readBuffer(buffer: FrameBuffer, skipsCleared = false): AsyncGenerator<readonly BufferEntry[]> {
-  let next = Math.max(buffer.first, skipsCleared ? buffer.cleared : 0)
+  // Any other reader has lost what was dropped before its first read.
+  let next = skipsCleared ? Math.max(buffer.first, buffer.cleared) : 0
   let event = buffer.firstEvent
   while (true) {
     const entries: BufferEntry[] = []
