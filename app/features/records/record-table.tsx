@@ -184,11 +184,7 @@ function PartCell({
           {mark}
         </b>
       ))}
-      {text ? (
-        <span translate="no">{text}</span>
-      ) : (
-        <i>{isUnknown ? 'not printed' : text === null ? 'null' : 'empty'}</i>
-      )}
+      {text !== null ? <span translate="no">{text}</span> : <i>{isUnknown ? 'not printed' : 'null'}</i>}
       {(showsSchema || isBad) && label !== '' && (
         <small className={isBad ? 'is-bad' : undefined} translate="no">
           {label}

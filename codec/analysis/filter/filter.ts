@@ -37,6 +37,13 @@ export interface Filter {
   readonly usesFailures?: boolean
 }
 
+interface FilterOptions {
+  /** Whether `commit`, `abort` and their marks also find an EndTxn. */
+  readonly findsEndings?: boolean
+  /** Whether the input is a broker's files, so that an error suggests no terms for traffic. */
+  readonly isLog?: boolean
+}
+
 const COSTS: readonly FilterTerm['needs'][] = ['list', 'facts', 'bytes']
 const MAX_DEPTH = 32
 
@@ -72,7 +79,7 @@ class Parser {
 
   constructor(
     readonly text: string,
-    readonly findsEndings = false,
+    readonly options: FilterOptions,
   ) {}
 
   alternatives(): FilterTerm[] {
@@ -117,7 +124,7 @@ class Parser {
     this.usesFailures ||= key === 'is' && value === 'failed'
     if (value === '' && !isQuoted) return isFilterKey(key) ? [] : this.#word(`${key}:`)
     const api = key === 'api' ? getApi(/^\d+$/.test(value) ? Number(value) : value) : undefined
-    return api?.apiKey ?? asTerms(keyedTerm(key, value, isQuoted))
+    return api?.apiKey ?? asTerms(keyedTerm(key, value, isQuoted, this.options.isLog))
   }
 
   #group(): FilterTerm[] | string {
@@ -138,13 +145,13 @@ class Parser {
     const term = word(text)
     if (typeof term === 'string') return term
     this.hasBareWord ||= term.word !== undefined
-    return [this.findsEndings ? orEnding(text, term) : term]
+    return [this.options.findsEndings === true ? orEnding(text, term) : term]
   }
 
   #mark(name: string): FilterTerm[] {
     this.usesTransactions ||= Object.hasOwn(TRANSACTION_MARKS, name)
     const term = RECORD_STATES[name]!()
-    return [this.findsEndings ? orEnding(name, term) : term]
+    return [this.options.findsEndings === true ? orEnding(name, term) : term]
   }
 
   #comparison(name: string, operator: Operator, start: number): FilterTerm[] | string {
@@ -224,9 +231,8 @@ export function parseFilter(text: string): Filter {
   return parseFilterWith(text)
 }
 
-/** With `findsEndings`, `commit`, `abort` and their marks also find an EndTxn. */
-export function parseFilterWith(text: string, findsEndings?: boolean): Filter {
-  const parser = new Parser(text, findsEndings)
+export function parseFilterWith(text: string, options: FilterOptions = {}): Filter {
+  const parser = new Parser(text, options)
   const terms = parser.alternatives()
   const { problem, hint, hasBareWord, usesTransactions, usesFailures } = parser
   const usesTopics = /\b(?:topic\s*[:=!]|log:)/i.test(text) || terms.some((term) => term.word !== undefined)
