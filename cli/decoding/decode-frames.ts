@@ -11,7 +11,6 @@ import {
   openAllCompressed,
   openValues,
   readAs,
-  RecordReader,
   unmask,
   withRecords,
 } from '../../codec/index.ts'
@@ -101,7 +100,10 @@ export async function* decodeFrames(
   let index = 0
   const requests = new RecentRequests()
   const reader = new FactReader(new FrameList())
-  const records = new RecordReader({ topics: reader.topics })
+  const records =
+    supply?.isGiven === true
+      ? new (await import('../schemas/record-reader.ts')).RecordReader({ topics: reader.topics })
+      : undefined
   for (const [id, name] of topicNames) reader.nameTopic(id, name)
   for await (const found of frames) {
     const request = found.request ?? requests.remove(found.partner)
@@ -114,14 +116,14 @@ export async function* decodeFrames(
       spec: { ...found.spec, ...chosen, topic },
       printed: found.printed?.record,
     }
-    if (supply?.isGiven === true) {
+    if (supply && records) {
       reader.learn(frame)
       records.schemas = await supply.fetchFor([frame], reader.topics)
       records.learnPrefixes(frame)
     }
     const layout = openValues(withRecords(read), {
       schemas: supply?.schemas,
-      precedents: supply?.isGiven === true ? records.listPrecedents(frame) : undefined,
+      precedents: records?.listPrecedents(frame),
       topicNames: reader.topics.names,
       printed: found.printed,
     })

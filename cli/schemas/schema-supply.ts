@@ -8,7 +8,7 @@ import {
   type Framing,
   loadSchemas,
   type RecordFrame,
-  RecordReader,
+  type RecordReader,
   type SchemaFile,
   type Schemas,
   subjectOf,
@@ -34,7 +34,7 @@ export class SchemaSupply {
   readonly #files: Map<string, SchemaFile>
   /** When a target that failed can be requested again. */
   readonly #failed = new Map<string, number>()
-  readonly #reader = new RecordReader()
+  #reader: RecordReader | undefined
   readonly #noted = new Set<string>()
   #hasWarned = false
   #failuresInRow = 0
@@ -82,7 +82,8 @@ export class SchemaSupply {
   /** Fetches the schemas that the records of these frames name. Never rejects because of the registry. */
   async fetchFor(frames: readonly RecordFrame[], topics: TopicIndex): Promise<Schemas> {
     if (!this.registry) return this.schemas
-    for (const [target, request] of this.#listRequests(frames, topics)) {
+    this.#reader ??= new (await import('./record-reader.ts')).RecordReader()
+    for (const [target, request] of this.#listRequests(this.#reader, frames, topics)) {
       const { bound } = this.schemas
       const isDue = Date.now() >= Math.max(this.#retryAt, this.#failed.get(target) ?? 0)
       if (isDue && !bound.has(target) && !bound.has(`id:${request.id}`))
@@ -91,7 +92,7 @@ export class SchemaSupply {
     return this.schemas
   }
 
-  #listRequests(frames: readonly RecordFrame[], topics: TopicIndex): Map<string, SchemaRequest> {
+  #listRequests(reader: RecordReader, frames: readonly RecordFrame[], topics: TopicIndex): Map<string, SchemaRequest> {
     const requests = new Map<string, SchemaRequest>()
     const add = (framing: Framing | undefined, subject: string): void => {
       if (framing && framing.name !== 'glue' && framing.name !== 'avro-single-object')
@@ -100,7 +101,7 @@ export class SchemaSupply {
     for (const frame of frames) {
       if (frame.spec.format === 'reading:record-value' && !frame.printed)
         add(detectPrefix(frame.bytes, this.schemas), subjectOf(frame.spec.topic, 'value'))
-      for (const { raw, batch } of this.#reader.read([frame])) {
+      for (const { raw, batch } of reader.read([frame])) {
         const topic = batch.topic ?? topics.names.get(batch.topicId ?? '')
         for (const part of ['key', 'value'] as const)
           if (raw[part] && !batch.formats)
