@@ -9,6 +9,7 @@
 // @ts-check
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
+import { existsSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
@@ -16,6 +17,10 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { withBuildRatios } from './measure.mjs'
 import { isMissed, table } from './table.mjs'
+
+/** @param {string} group */
+const findGroup = (group) =>
+  ['ts', 'mjs'].map((type) => new URL(`groups/${group}.${type}`, import.meta.url)).find(existsSync).href
 
 /** Each is a file in groups/. */
 const GROUPS = [
@@ -43,6 +48,7 @@ const GROUPS = [
   'cluster',
   'growth',
   'restarts',
+  'odd-values',
   'tool-output',
 ]
 /** `keys` compares the builds itself, `growth` compares inputs, and the others measure this checkout's sources. */
@@ -64,7 +70,7 @@ const { json, only, group, against } = parseArgs({
 // The processes of the groups inherit it.
 if (against !== undefined) process.env['BENCH_AGAINST'] = resolve(against)
 if (group === undefined) await printAll(only?.split(',') ?? GROUPS)
-else console.log(JSON.stringify(await (await import(`./groups/${group}.mjs`)).rows()))
+else console.log(JSON.stringify(await (await import(findGroup(group))).rows()))
 
 /** @param {readonly string[]} wanted */
 async function printAll(wanted) {

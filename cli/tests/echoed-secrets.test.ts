@@ -111,3 +111,19 @@ it('masks what a broker repeats of a request that was sent', async () => {
   expect(notes).toContain('so it is masked too. --show-secrets shows it.')
   expect(out + notes).not.toContain(PASSWORD)
 })
+
+it.each([1, 3, 500])('masks each of %i error messages that quote secrets with one start', async (count) => {
+  const names = Array.from({ length: count }, (_, i) => ({ resourceType: 4, resourceName: String(i) }))
+  const resources = names.map((one, i) => ({ ...one, configs: [{ name: 'ssl.key.password', value: `thistle-${i}x` }] }))
+  const responses = names.map((one, i) => ({ ...one, errorCode: 40, errorMessage: `Cannot load thistle-${i}x` }))
+  // Another exchange, so that only the secrets themselves say what to mask.
+  const later = { responses: [...responses, { resourceName: 'other', errorMessage: 'Cannot load thistle-y' }] }
+  const text = [
+    encodeFrame({ side: 'request', apiKey: 44, version: 1, header: { correlationId: 1 }, body: { resources } }),
+    encodeFrame({ side: 'request', apiKey: 44, version: 1, header: { correlationId: 2 }, body: {} }),
+    encodeFrame({ side: 'response', apiKey: 44, version: 1, header: { correlationId: 2 }, body: later }),
+  ]
+    .map((frame) => Buffer.from(frame).toString('hex'))
+    .join('\n')
+  expect((await runWith(['decode'], text)).out.match(/thistle-\w+/g)).toEqual(['thistle-y'])
+})
