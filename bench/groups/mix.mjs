@@ -43,7 +43,7 @@ async function measureSearch(file, { name, payload }) {
     tsharkFilter: TSHARK_FILTER,
     tsharkOptions: TSHARK_OPTIONS,
     check: (tshark) => checkMatches(file, tshark, expected),
-    goal: 0.65,
+    goal: 1,
   })
 }
 

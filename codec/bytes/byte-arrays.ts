@@ -13,11 +13,19 @@ export function concat(parts: readonly Uint8Array[]): Uint8Array {
   return result
 }
 
+/** From here on, comparing four bytes at a time makes up for creating two views. */
+const MIN_WORDWISE_BYTES = 512
+
 /** Whether both arrays hold the same bytes. */
 export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a === b) return true
   if (a.length !== b.length) return false
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false
+  let i = 0
+  if (a.length >= MIN_WORDWISE_BYTES) {
+    const [ofA, ofB] = [new DataView(a.buffer, a.byteOffset), new DataView(b.buffer, b.byteOffset)]
+    for (const end = a.length - 3; i < end; i += 4) if (ofA.getInt32(i, true) !== ofB.getInt32(i, true)) return false
+  }
+  for (; i < a.length; i++) if (a[i] !== b[i]) return false
   return true
 }
 

@@ -20,6 +20,8 @@ import type { BytesTest } from './record-reader.ts'
 interface BatchSearch {
   readonly mayMatch: BytesTest
   readonly hasWrongCrc: boolean
+  /** The result of `countSkippedCopy`. */
+  readonly copied: number | undefined
   readonly decompressors: Decompressors | undefined
   readonly onFault: (fault: BatchFault) => void
   readonly onSkip: (recordCount: number) => void
@@ -68,13 +70,16 @@ function skippedOf(search: BytesTest): SkippedBatches {
 const identify = (bytes: Uint8Array): string =>
   `${bytes.length} ${hexEncode(bytes.subarray(MAGIC_OFFSET, BATCH_HEADER))}`
 
+const mayBeRemembered = ({ attributes, isTruncated }: Batch): boolean => (attributes & 7) !== 0 && !isTruncated
+
+/** The number of its records, if a batch is a copy of one that the search has skipped. Its CRC was verified then. */
+export const countSkippedCopy = (batch: Batch, search: BytesTest): number | undefined =>
+  mayBeRemembered(batch) ? skippedOf(search).countOf(batch) : undefined
+
 /** The records of a plain batch, or none if it is skipped. */
 export function searchBatch(batch: Batch, search: BatchSearch): Iterable<PlainRecord> {
-  const { mayMatch, onSkip } = search
-  const isCompressed = (batch.attributes & 7) !== 0
-  const isVerified = !batch.isTruncated && !search.hasWrongCrc
-  const skipped = isCompressed && isVerified ? skippedOf(mayMatch) : undefined
-  const copied = skipped?.countOf(batch)
+  const { mayMatch, onSkip, copied } = search
+  const skipped = mayBeRemembered(batch) && !search.hasWrongCrc ? skippedOf(mayMatch) : undefined
   if (copied !== undefined) {
     onSkip(copied)
     return []
