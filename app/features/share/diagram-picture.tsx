@@ -47,7 +47,8 @@ interface DrawingProps<Subject> extends NamedPicture {
 
 function Drawing<Subject>({ name, subject, draw, caption: firstCaption = '' }: DrawingProps<Subject>) {
   const [theme, setTheme] = useState(shownTheme)
-  const [caption, setCaption] = useState(firstCaption)
+  const [typedCaption, setCaption] = useState<string>()
+  const caption = typedCaption ?? firstCaption
   const picture = useMemo(() => subject && draw(subject, { theme, caption }), [subject, draw, theme, caption])
   if (!picture) return null
   return (

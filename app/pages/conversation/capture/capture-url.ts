@@ -7,6 +7,10 @@ import { pushPageUrl, replacePageUrl, type Visit } from '../../../routing/router
 const PLACE = ['tab', 'finding', 'follow'] as const
 const IN_URL = [...PLACE, 'findingStep', 'filter', 'selected', 'record', 'step'] as const
 
+/** Flags have no value. */
+export const formatSearch = (search: URLSearchParams): string =>
+  search.toString().replace(/\b(live|serve|paste)=/, '$1')
+
 function searchOf(open: OpenConversation, isPaste: boolean): string {
   const { isLive, filter, selected, tab, follow, step, finding, findingStep } = open
   const search = new URLSearchParams(currentUrl().search)
@@ -29,7 +33,7 @@ function searchOf(open: OpenConversation, isPaste: boolean): string {
   set('tab', tab === defaultTab(search) && !isPaste ? '' : tabName)
   set('finding', finding)
   set('step', finding === '' || findingStep === 1 ? '' : String(findingStep))
-  return search.toString().replace(/\b(live|serve|paste)=/, '$1')
+  return formatSearch(search)
 }
 
 /** Whether the user has gone to another place. After Back, Forward or a link, the URL names it already. */

@@ -172,7 +172,7 @@ export function EmptyListNote({ state }: { readonly state: ConversationState }) 
           This file has no readable Kafka frame.{' '}
           {state.withoutKey
             ? 'Add the key log to decrypt its TLS connections.'
-            : 'Check that it has the traffic of a broker port.'}
+            : Object.keys(state.coverage.encrypted).length === 0 && 'Check that it has the traffic of a broker port.'}
         </Phrase>
       ) : (
         <>

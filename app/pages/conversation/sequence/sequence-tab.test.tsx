@@ -178,3 +178,30 @@ it.each([
   await user.click(screen.getByRole('button', { name: 'Save SVG' }))
   expect(saved).toEqual([file])
 })
+
+it('keeps the hidden lanes and the folds through a reload', async () => {
+  const user = await openRebalance()
+  await user.click(menu('Lanes'))
+  await user.click((await screen.findAllByRole('menuitemcheckbox'))[0]!)
+  await user.keyboard('{Escape}')
+  await choose(user, menu('Folded'), 'Unfold everything')
+  await waitFor(() => expect([search().getAll('hide').length, search().get('folds')]).toEqual([1, '']))
+  await waitFor(() => expect(textOf(menu('Lanes'))).toContain(' of '))
+  const lanes = textOf(menu('Lanes'))
+  await openRebalance(`&${new URLSearchParams([...search()].filter(([name]) => /hide|folds/.test(name))).toString()}`)
+  await waitFor(() =>
+    expect([textOf(menu('Lanes')), textOf(menu('Folded'))]).toEqual([lanes, expect.stringContaining('nothing')]),
+  )
+})
+
+it('says in the caption that a picture has only some steps, until the user writes one', async () => {
+  const user = await openRebalance()
+  await clickAndLoad(screen.getByRole('button', { name: 'Share' }))
+  const caption = (): HTMLInputElement => screen.getByLabelText<HTMLInputElement>('Caption')
+  await screen.findByLabelText('Caption')
+  fireEvent.change(screen.getByLabelText('to step'), { target: { value: '3' } })
+  await waitFor(() => expect(caption().value).toMatch(/^Steps 1 to 3 of \d+$/))
+  await user.type(caption(), '!')
+  fireEvent.change(screen.getByLabelText('to step'), { target: { value: '4' } })
+  expect(caption().value).toMatch(/^Steps 1 to 3 of \d+!$/)
+})

@@ -7,6 +7,7 @@ import type { ShowSource } from '../../../features/state/state-value.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { SequenceLegend } from '../../../viewer/sequence/row-picture.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
+import { useChoicesInUrl } from './choices-in-url.ts'
 import { EmptyListNote } from '../capture/conversation-list.tsx'
 import { SequenceRows } from './sequence-rows.tsx'
 import { useSequenceChoice, useSequenceControl } from './sequence-store.ts'
@@ -91,6 +92,7 @@ export function SequenceTab({ state, onOpenFrame }: SequenceTabProps) {
 function useSequence(): void {
   const conversation = useConversation()
   const control = useSequenceControl()
+  useChoicesInUrl(control)
   const follow = useConversationState((open) => open.follow)
   const folds = useSequenceChoice((choices) => choices.folds)
   const hidden = useSequenceChoice((choices) => choices.hidden)

@@ -50,11 +50,14 @@ export function ShareSequence({ sequence, onClose }: ShareSequenceProps) {
       })
     return () => void (isCurrent = false)
   }, [control, first, last, problem])
+  const subject = followed && `${followed.kind} ${visibleText(followed.name)}`
+  const isPart = first > 1 || last < count
+  const steps = isPart && `steps ${formatNumber(first)} to ${formatNumber(last)} of ${formatNumber(count)}`
   return (
     <ShareDiagram
       title="Share the sequence"
       name={followed ? `sequence-${followed.kind}-${followed.name}` : 'sequence'}
-      caption={followed && `${capitalise(followed.kind)} ${visibleText(followed.name)}`}
+      caption={capitalise([subject, steps].filter(Boolean).join(', '))}
       diagram={problem === undefined ? diagram : undefined}
       onClose={onClose}
     >

@@ -91,3 +91,9 @@ it('lists the partitions in use first, and all by name on request', async () => 
   act(() => find('.partition-table thead button').click())
   expect(names()).toEqual([0, 1, 2, 3].map((i) => `__consumer_offsets-${i}`))
 })
+
+it('does not doubt the port of a capture whose TLS has failed', async () => {
+  const bytes = gunzipSync(readFileSync('codec/testdata/incidents/certificate-expired.pcap.gz'))
+  await openCapture(new NodeFile([bytes], 'test.pcap') as File, 'tab=exchanges', () => find('.list-empty'))
+  expect(find('.list-empty').textContent.trim()).toBe('This file has no readable Kafka frame.')
+})
