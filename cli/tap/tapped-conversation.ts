@@ -17,6 +17,7 @@ import {
 } from '../../codec/index.ts'
 import { SECRETS_ADVICE } from '../process/secrets-advice.ts'
 import { FrameBuffer } from './frame-buffer.ts'
+import { CrcWarnings } from './crc-warnings.ts'
 import { MalformedWarnings } from './malformed-warnings.ts'
 import type { ConnectionWatcher, TappedConnection, TapWatcher } from '../broker/connection-watcher.ts'
 
@@ -43,6 +44,7 @@ export class TappedConversation implements TapWatcher {
   readonly #exchanges = new ExchangeChecker(this.list, () => this.#announceSampling())
   readonly #order = new OrderChecker(this.list)
   readonly #malformed = new MalformedWarnings(this.list)
+  readonly #checksums = new CrcWarnings(this.list, () => this.#announceSampling())
   /** Each broken rule is reported once for each API. */
   readonly #brokenRules = new Set<string>()
   /** For each open connection, what to do when the tap ends. */
@@ -117,7 +119,7 @@ export class TappedConversation implements TapWatcher {
     const time = this.list.time(this.list.length - 1)
     if (time - this.#lastSkip > SAMPLING_PAUSE_MICROS)
       this.#options.note(
-        'The traffic is heavy: until it slows down, only a sample of the responses is compared with their requests.',
+        'The traffic is heavy: until it slows down, only a sample of the responses is compared with their requests, and of the CRCs verified.',
       )
     this.#lastSkip = time
   }
@@ -125,7 +127,9 @@ export class TappedConversation implements TapWatcher {
   #checkResponse(index: number, bytes: Uint8Array): void {
     const { list } = this
     const mismatches = this.#exchanges.check(index, bytes) ?? []
-    for (const { request, path, title, rule, isHarmless } of mismatches.concat(this.#order.check(index) ?? [])) {
+    for (const { request, path, title, rule, isHarmless, ifAnswered } of mismatches.concat(
+      this.#order.check(index) ?? [],
+    )) {
       const api = apiName(list.apiKey(request))
       const label = isHarmless ? 'Note' : 'Warning'
       if (this.#brokenRules.has(label + api + rule)) continue
@@ -133,7 +137,7 @@ export class TappedConversation implements TapWatcher {
       const [, broker] = list.connections[list.connection(index)]!.names
       const place = withShortPaths(path, decodeAs(bytes, specOf(list, index, bytes)))
       this.#options.note(
-        `${label}: the ${api} response of ${broker} does not match its request, at ${place}. ${title} ${rule}`,
+        `${label}: the ${api} response of ${broker} does not match its request, at ${place}. ${title}${ifAnswered ? ` ${ifAnswered.title}` : ''} ${rule}`,
       )
     }
   }
@@ -146,7 +150,7 @@ export class TappedConversation implements TapWatcher {
       this.#hasMaskedRecords = true
       note(describeMaskedRecords(SECRETS_ADVICE))
     }
-    const warning = this.#malformed.check(index, bytes)
+    const warning = this.#malformed.check(index, bytes) ?? this.#checksums.check(index, bytes)
     if (warning !== undefined) note(warning)
     this.#checkResponse(index, bytes)
     if (this.#isFull || this.buffer.first === 0) return

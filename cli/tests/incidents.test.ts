@@ -78,7 +78,7 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   ],
   duplicates: ['error duplicate-records', /^charger duplicated a record: it is at offsets 1 to 4 of charges-0/],
   'hanging-transaction': ['warning open-transaction', /^refund-reader waited 14\.8 s .* 29 offsets are held back/],
-  'hot-partition': ['info hot-partition', /^Partition 0 of events gets 94%/],
+  'hot-partition': ['info hot-partition', /^Partition 0 of events gets 94%.* have the key "anonymous"/],
   'idle-drop': [
     'warning no-response',
     /^Connections of till die when they are idle.* Lower connections\.max\.idle\.ms/,
@@ -386,5 +386,13 @@ it('lists a lost request when its connection closes, before its retry', async ()
     'Retry after no response',
     'client closed',
     'Retry after no response',
+  ])
+})
+
+it('says that no response came, and does not call it late', async () => {
+  const input = readFileSync('codec/testdata/responses/one-read.pcapng')
+  const { findings } = JSON.parse((await runWith(['summary', '-f', 'json'], input)).out) as Summary
+  expect(findings).toMatchObject([
+    { code: 'slow-broker', message: expect.stringContaining('had not responded after 2.8 s') as string },
   ])
 })

@@ -131,6 +131,7 @@ it.each([
   [[1, 3, 2], 'original', ['after the response to a later request']],
   [[1, 3, 2], 'saved', ['after the response to a later request']],
   [[1, 2, 2, 3], 'saved', ['id 2 has already had its response']],
+  [[1, 1], 'original', ['id is 1, but the request has 2']],
 ])('judges the responses %j in a capture (%s) alike in summary and decode', async (ids, kind, texts) => {
   const expected = texts.map((text): unknown => expect.stringContaining(text))
   const { findings } = await summarise(captureOf(ids, kind))

@@ -178,6 +178,10 @@ export function describeChecked(read: Readonly<ReadCounts>): string {
   return `Checked ${parts.join(', ').replace(/, (?=[\d,]+ \w+$)/, ' and ')}.`
 }
 
+/** Corrupt data can hide anything. */
+export const describeNoFindings = ({ corrupt }: Pick<Coverage, 'corrupt'>): string =>
+  Object.keys(corrupt).length > 0 ? 'No findings in what could be read' : 'No findings'
+
 /** Follows "No findings". */
 export const FINDINGS_CAVEAT =
   "Findings cover only known patterns. If something is wrong, look at the tables, then at the affected client's requests and its log."

@@ -17,6 +17,8 @@ export interface ListedMismatch extends Pick<ResponseMismatch, 'title' | 'rule' 
   readonly code: ResponseMismatch['code']
   /** Where the response breaks this rule. */
   readonly locations: readonly TopicPartition[]
+  /** What it is instead, if its request gets a response after all. */
+  readonly ifAnswered?: ListedMismatch | undefined
 }
 
 /** An exchange with many partitions or batches counts as several. */
@@ -129,8 +131,14 @@ export class OrderChecker {
     return undefined
   }
 
-  /** Whether a mismatch still holds, now that the frames and gaps after it are known. */
-  isProven({ request, response }: ListedMismatch): boolean {
+  /** What remains of a mismatch, now that the frames and gaps after it are known. */
+  prove(mismatch: ListedMismatch): ListedMismatch | undefined {
+    const { request, ifAnswered } = mismatch
+    const own = ifAnswered && request >= this.list.first && this.list.partner(request) >= 0 ? ifAnswered : mismatch
+    return this.#isProven(own) ? own : undefined
+  }
+
+  #isProven({ request, response }: ListedMismatch): boolean {
     const { list } = this
     if (request < list.first || !this.#sawAll(response)) return false
     if (list.partner(request) >= 0) return list.partner(request) <= response
@@ -170,19 +178,17 @@ export class OrderChecker {
     // Live traffic can have dropped its request.
     if (list.first > Math.max(0, latest) || !list.isComplete(response)) return undefined
     const id = list.correlationId(response)
-    if (latest >= 0 && list.partner(latest) >= 0 && list.correlationId(latest) === id) {
-      const title = `The correlation id ${id} has already had its response.`
-      return describe(latest, response, title)
-    }
-    const request = this.#findRequest(response, Math.max(latest + 1, response - MAX_SEARCHED_FRAMES), response)
-    if (request < 0) return undefined
-    this.#latest[connection] = request
+    const isRepeat = latest >= 0 && list.partner(latest) >= 0 && list.correlationId(latest) === id
+    const repeat = isRepeat
+      ? describe(latest, response, `The correlation id ${id} has already had its response.`)
+      : undefined
+    const due = this.#findRequest(response, Math.max(latest + 1, response - MAX_SEARCHED_FRAMES), response)
+    // With acks=0, no response is due.
+    if (due < 0 || (repeat && list.apiKey(due) === API.Produce)) return repeat
+    this.#latest[connection] = due
     this.#waiting.delete(connection)
-    return describe(
-      request,
-      response,
-      `The correlation id is ${id}, but the request has ${list.correlationId(request)}.`,
-    )
+    const title = `The correlation id is ${id}, but the request has ${list.correlationId(due)}.`
+    return { ...describe(due, response, title), ifAnswered: repeat }
   }
 
   /**

@@ -79,6 +79,15 @@ export function crcProblem(
 export const findCrcCause = (batch: Uint8Array, at: number, stored: number): CrcCause =>
   causeOf(batch, 0, at, batch.length, stored, crc32c(batch, at + 4, batch.length), BATCH)
 
+/** Where a batch, or a message of magic 0 or 1, has its checksum. */
+export const crcOffsetOf = (entry: Uint8Array): number => (entry[MAGIC_OFFSET]! < 2 ? LOG_OVERHEAD : MAGIC_OFFSET + 1)
+
+/** The mistake that gives the wrong checksum of a whole batch or message. */
+export function explainCrc(entry: Uint8Array): CrcCause {
+  const [at, rule] = [crcOffsetOf(entry), MESSAGES[entry[MAGIC_OFFSET]!] ?? BATCH]
+  return causeOf(entry, 0, at, entry.length, int32At(entry, at) >>> 0, rule.compute(entry, at + 4, entry.length), rule)
+}
+
 /** No masked secret is shorter, in practice. */
 const MIN_MASK_LENGTH = 4
 

@@ -83,7 +83,10 @@ export class ListedChunks {
 
   drain(isLast = false): Drained {
     const order = this.#order
-    const proven = this.#misordered.splice(0).filter(([, one]) => order.isProven(one) && (isLast || order.isFinal(one)))
+    const proven = this.#misordered.splice(0).flatMap(([chunk, found]) => {
+      const mismatch = isLast || order.isFinal(found) ? order.prove(found) : undefined
+      return mismatch ? [[chunk, mismatch] as const] : []
+    })
     const drained = { chunks: this.#chunks, leftOut: this.#leftOut, misordered: new Map(proven) }
     this.#chunks = []
     this.#last.clear()

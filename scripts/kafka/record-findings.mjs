@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { gzipSync } from 'node:zlib'
+import { crc32, gzipSync } from 'node:zlib'
 import { Kafka as KafkaJS, logLevel, Partitioners } from 'kafkajs'
 import { encodeFrame, encodeRecords } from 'wirescope'
 import { openConnection } from '../../examples/connection.mjs'
@@ -114,6 +114,14 @@ const RECORDINGS = {
   'stale-leader': () => scripted(second, async (broker) => broker.request('Produce', 9, await produce('orders'))),
   'wrong-offset-deltas': () =>
     scripted(plain, async (broker) => broker.request('Produce', 9, await produce('orders', [0, 0, 0]))),
+  'wrong-crc': () =>
+    scripted(plain, async (broker) => {
+      const body = await produce('orders')
+      const batch = Buffer.from(body.topicData[0].partitionData[0].records)
+      batch.writeUInt32BE(crc32(batch.subarray(21)), 17)
+      body.topicData[0].partitionData[0].records = batch
+      await repeat(3, () => broker.request('Produce', 9, body))
+    }),
   'error-response': () => kcat(plain, '-P -t compacted', 'tea\n'),
   'malformed-frame': () =>
     scripted(plain, (broker) => {

@@ -11,6 +11,7 @@ export const FINDING_CODES = [
   'tls-to-plaintext',
   'malformed-frame',
   'response-mismatch',
+  'wrong-crc',
   'unsupported-version',
   'sasl-not-enabled',
   'sasl-failed',

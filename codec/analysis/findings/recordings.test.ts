@@ -76,7 +76,10 @@ it.each([
   ['certificate-expired', [/^The client at .* TLS alert 45, certificate_expired\.$/, /^8 connections/]],
   ['client-certificate-missing', [/^127\.0\.0\.1:22113 sends .* encrypted record/, /^15 connections/]],
   ['one-address', [/all advertise/, /NOT_LEADER_OR_FOLLOWER/]],
-  ['hot-partition', [/same key/, /1,411 of 1,500/, /other 5 partitions get 89 records together.* gets 24\.$/]],
+  [
+    'hot-partition',
+    [/the key "anonymous"/, /1,411 of 1,500/, /other 5 partitions get 89 records together.* gets 24\.$/],
+  ],
   ['slow-follower', [/ISR of trades-0 .* acks=all/, /at 4\.0 s\. .* 4\.0 s late/, /at 10\.1 s\. .* 4\.0 s late/]],
 ])('the steps of %s say what their proofs show', async (name, patterns) => {
   const { evidence } = (await summaryOf(`incidents/${name}.pcap.gz`)).findings[0]!
@@ -135,4 +138,10 @@ it('lists the records of a transaction that a new epoch has ended as aborted', a
   for await (const record of readRecords(read('incidents/zombie-producer.pcap.gz')))
     if (record.offset === 0) aborted.push(record.aborted)
   expect(new Set(aborted)).toEqual(new Set([true]))
+})
+
+it('proves a committed offset by the request that has it', async () => {
+  const { findings } = await summaryOf('incidents/poison-record.pcap.gz')
+  const step = findings[0]!.evidence.find(({ text }) => text.includes('has committed offset 7'))
+  expect(JSON.stringify(step?.frames)).toMatch(/CommittedOffset.*ErrorCode/)
 })

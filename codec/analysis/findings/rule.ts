@@ -19,6 +19,7 @@ import type { Reader } from '../model/readers.ts'
 import { isRetriable } from '../model/retries.ts'
 import type { Shortage } from '../model/shortages.ts'
 import type { Sight } from '../model/sight.ts'
+import type { CorruptBatch } from '../records/batch-checksums.ts'
 import { isReplicaShortage } from '../usual-errors.ts'
 import { hasCode } from './codes.ts'
 import type { Claims } from './evidence.ts'
@@ -52,6 +53,8 @@ export interface RuleHooks {
   readonly response?: ((frame: SeenFrame) => void) | undefined
   /** A batch of a frame or a log segment whose records can be read. */
   readonly batch?: ((frame: SeenFrame, batch: OpenedBatch) => void) | undefined
+  /** A whole batch whose CRC is wrong, and not because it was masked. */
+  readonly corruptBatch?: ((frame: SeenFrame, batch: CorruptBatch) => void) | undefined
   /** An error code of a response. True if the rule explains it: later rules then do not see it. */
   readonly error?: ((frame: SeenFrame, error: FrameError) => boolean) | undefined
   /** A connection that the broker closed at this time. True if the rule explains it, as for `error`. */

@@ -16,6 +16,7 @@
  */
 import { wrongAssignment } from './rules/assignments.ts'
 import { brokerDown } from './rules/brokers.ts'
+import { wrongCrc } from './rules/checksums.ts'
 import type { FindingCode } from './codes.ts'
 import { advertisedListenerUnreachable, closedByBroker } from './rules/connections.ts'
 import { consumerLag, openTransaction } from './rules/consumers.ts'
@@ -59,6 +60,7 @@ export const FINDING_RULES: Readonly<Record<FindingCode, FindingRule>> = {
   'tls-to-plaintext': tlsToPlaintext,
   'malformed-frame': malformedFrame,
   'response-mismatch': responseMismatch,
+  'wrong-crc': wrongCrc,
   'unsupported-version': unsupportedVersion,
   'sasl-not-enabled': saslNotEnabled,
   'sasl-failed': saslFailed,

@@ -16,13 +16,23 @@ export const hasWrongCrc = ({ bytes, isTruncated }: Batch, topic: string | undef
 const hasSecrets = (batch: Uint8Array): boolean =>
   isAllMasked(batch.subarray(BATCH_HEADER)) || new SecretScan(batch, {}).batches(0, batch.length).secrets.length > 0
 
-export function countWrongCrcs(
+export interface CorruptBatch {
+  readonly set: RecordSet
+  readonly batch: Uint8Array
+  /** Its offset in the frame. */
+  readonly offset: number
+}
+
+/** The batches of a frame that have a wrong CRC. */
+export function listCorruptBatches(
   bytes: Uint8Array,
   sets: readonly RecordSet[],
-  topicName: (topic: number) => string,
-): number {
-  let count = 0
-  for (const { topic, start, end } of sets)
-    for (const batch of listBatches(bytes.subarray(start, end))) if (hasWrongCrc(batch, topicName(topic))) count++
-  return count
+  topicName: (topic: number) => string | undefined,
+): CorruptBatch[] {
+  const found: CorruptBatch[] = []
+  for (const set of sets)
+    for (const batch of listBatches(bytes.subarray(set.start, set.end)))
+      if (hasWrongCrc(batch, topicName(set.topic)))
+        found.push({ set, batch: batch.bytes, offset: batch.bytes.byteOffset - bytes.byteOffset })
+  return found
 }

@@ -14,7 +14,7 @@ import { learnSecrets } from '../../conversation/frame-secrets.ts'
 import type { FrameSink } from '../../conversation/kafka-stream.ts'
 import { ConversationNotes } from '../notes.ts'
 import { type Exchange, waitOf } from '../outcome.ts'
-import { countWrongCrcs } from '../records/batch-checksums.ts'
+import { listCorruptBatches } from '../records/batch-checksums.ts'
 import { ClientProfiles } from './client-profiles.ts'
 import { type ClusterModel, isKnownMessage } from '../model/model.ts'
 import type { Session } from '../model/parties.ts'
@@ -152,8 +152,11 @@ export class Inspection {
       for (const hook of this.#batchHooks) hook(frame, batch)
     }
     const { index, bytes, session } = frame
-    if (this.list.isComplete(index))
-      this.list.addCaveat('wrong-crc', countWrongCrcs(bytes, this.notes.details.recordSets, this.notes.topicOf))
+    const sets = this.list.isComplete(index) ? this.notes.details.recordSets : []
+    for (const corrupt of listCorruptBatches(bytes, sets, this.notes.topicOf)) {
+      this.list.addCaveat('wrong-crc')
+      for (const rule of this.#rules) rule.corruptBatch?.(frame, corrupt)
+    }
     const client = session.connection.clientId ?? ''
     this.list.addCaveat('unchecked-batch', this.loads.add(index, bytes, this.notes.details.recordSets, client, onBatch))
   }
@@ -193,7 +196,8 @@ export class Inspection {
     return hooks
   }
 
-  #guardHooks(code: FindingCode, { apis, request, response, batch, error, close, end }: RuleHooks): RuleHooks {
+  #guardHooks(code: FindingCode, hooks: RuleHooks): RuleHooks {
+    const { apis, request, response, batch, corruptBatch, error, close, end } = hooks
     const guard = <First, Second, Result>(hook: ((first: First, second: Second) => Result) | undefined) =>
       hook &&
       ((first: First, second?: Second): Result | false => {
@@ -209,6 +213,7 @@ export class Inspection {
       request: guard(request),
       response: guard(response),
       batch: guard(batch),
+      corruptBatch: guard(corruptBatch),
       error: guard(error),
       close: guard(close),
       end: guard(end),

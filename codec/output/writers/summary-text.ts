@@ -8,7 +8,13 @@ import { nestFindings } from '../../analysis/findings/finding.ts'
 import type { Summary, SummaryFinding } from '../../analysis/summary/summary.ts'
 import type { TrafficFigures, TrafficTables } from '../../analysis/summary/traffic.ts'
 import { formatRounded, formatCount, formatDuration, formatSize } from '../../bytes/quantities.ts'
-import { describeChecked, describeCoverage, FINDINGS_CAVEAT, isNothingRead } from '../../conversation/coverage.ts'
+import {
+  describeChecked,
+  describeCoverage,
+  describeNoFindings,
+  FINDINGS_CAVEAT,
+  isNothingRead,
+} from '../../conversation/coverage.ts'
 import { inTable } from '../frame/field-lines.ts'
 
 interface FigureColumn {
@@ -313,7 +319,8 @@ export function formatSummary(summary: Summary, format: 'text' | 'markdown', pai
     totals.join(', '),
     ...describeCoverage(coverage),
     !isText && '## Findings',
-    findings.length === 0 && `${isNothingRead(coverage) ? '' : 'No findings. '}${describeChecked(coverage)}`,
+    findings.length === 0 &&
+      `${isNothingRead(coverage) ? '' : `${describeNoFindings(coverage)}. `}${describeChecked(coverage)}`,
     findings.length === 0 && !isNothingRead(coverage) && FINDINGS_CAVEAT,
     ...nestFindings(findings).map(({ finding, effects }) =>
       isText ? textFinding(finding, effects, paint) : markdownFinding(finding, effects),

@@ -28,7 +28,7 @@ interface SeenKey {
 
 /** Later keys are compared with these, but not stored. */
 const MAX_KEYS = 50_000
-const MAX_KEY_BYTES = 256
+export const MAX_KEY_BYTES = 256
 /** With fewer, some hash fits almost any partition by chance. */
 const MIN_PARTITIONS_FOR_GUESS = 10
 
@@ -38,6 +38,10 @@ function formatKey(key: Uint8Array): string {
     ? `0x${hexEncode(key.subarray(0, 32))}${key.length > 32 ? '…' : ''}`
     : quotedText(text, 60)
 }
+
+/** `"anonymous"`; undefined if the key could be a secret. */
+export const nameKey = (key: Uint8Array, topic: string): string | undefined =>
+  isSecretTopic(topic) ? undefined : formatKey(key)
 
 function adviseOnPartitioners(sessions: readonly Session[]): string {
   const isMixed = sessions.filter(({ party }) => familyOf(party) === 'librdkafka').length === 1
@@ -70,12 +74,13 @@ export const keyInTwoPartitions: FindingRule = ({ model, notes, report }) => {
       },
     )
     const path = `${layout.path(layout.parent(layout.at(offset)))}.records[${record}].key`
+    const name = nameKey(first.key, topic)
     const verdict = {
       // One client can choose partitions itself, on purpose.
       severity: hasTwoPartitioners || destinations.every(({ fits }) => fits) ? 'warning' : 'info',
       outcome: 'failed',
       subject: { kind: 'topic', name: topic },
-      what: `${isSecretTopic(topic) ? 'One key' : `Key ${formatKey(first.key)}`} of ${topic} went to ${destinations.map(({ text }) => text).join(' and to ')}, so its records have no order.${hasGrown ? ' The topic has got more partitions, which moves keys.' : ''}`,
+      what: `${name === undefined ? 'One key' : `Key ${name}`} of ${topic} went to ${destinations.map(({ text }) => text).join(' and to ')}, so its records have no order.${hasGrown ? ' The topic has got more partitions, which moves keys.' : ''}`,
       advice: hasTwoPartitioners ? adviseOnPartitioners([first.session, frame.session]) : '',
       evidence: [
         step(

@@ -19,6 +19,7 @@ import { forEachKey } from '../../../records/walk-records.ts'
 import type { ClusterModel } from '../../model/model.ts'
 import { logEndOf, type Partition, type Topic } from '../../model/partitions.ts'
 import type { Sight } from '../../model/sight.ts'
+import { MAX_KEY_BYTES, nameKey } from './keys.ts'
 
 const MIN_SMALL_REQUESTS = 30
 const MAX_RECORDS_PER_BATCH = 2
@@ -233,6 +234,8 @@ interface KeySample {
   batches: number
   keyed: number
   candidate: number
+  /** The start of its bytes. */
+  key?: Uint8Array
   votes: number
   /** The first and the latest of the sampled batches that begin with the candidate. */
   examples: FieldRef[]
@@ -260,7 +263,12 @@ export const hotPartition: FindingRule = ({ model }) => {
       if (sample.batches++ === 0) samples.set(partition, sample)
       forEachKey(records, (start, end, record) => {
         const hash = hashOf(records, start, end)
-        if (sample.votes === 0 && hash !== sample.candidate) [sample.candidate, sample.examples] = [hash, []]
+        if (sample.votes === 0 && (hash !== sample.candidate || !sample.key))
+          Object.assign(sample, {
+            candidate: hash,
+            key: records.slice(start, Math.min(end, start + MAX_KEY_BYTES)),
+            examples: [],
+          })
         if (record === 0 && hash === sample.candidate && set instanceof PartitionRow && !facts.isMalformed)
           sample.examples = [...sample.examples.slice(0, 1), { frame: index, field: 'Records', place: set.place }]
         sample.votes += hash === sample.candidate ? 1 : -1
@@ -309,6 +317,8 @@ function describeSkew({ list }: ClusterModel, skew: Skew, keys: KeySample | unde
   const source = hot.firstWrite!
   const share = `Partition ${hot.index} of ${hot.topic.name} gets ${Math.round((100 * hot.produced) / total)}% of the produced records: ${formatNumber(hot.produced)} of ${formatNumber(total)}, with ${count} partitions.`
   const hasOneKey = keys !== undefined && keys.votes > keys.keyed / 4
+  const name = hasOneKey ? nameKey(keys.key!, hot.topic.name) : undefined
+  const key = name === undefined ? 'the same key' : `the key ${name}`
   const noKeys =
     keys?.keyed === 0
       ? ' The records have no keys, so the producer chose the partition. Many producers stay on one partition until a batch is full.'
@@ -320,12 +330,12 @@ function describeSkew({ list }: ClusterModel, skew: Skew, keys: KeySample | unde
     end: Math.max(hot.lastUsed, list.time(source.frame)),
     what: share + noKeys,
     advice: hasOneKey
-      ? 'Most of these records have the same key, so one consumer does most of the work. If they need no common order, choose a key with more values.'
+      ? `Most of these records have ${key}, so one consumer does most of the work. If they need no common order, choose a key with more values.`
       : '',
     evidence: [
       step('One partition gets most records', share, logEndOf(hot) ?? source),
       claimOthers(skew),
-      hasOneKey && step('The records share a key', `Most records of ${hot.name} have the same key.`, ...keys.examples),
+      hasOneKey && step('The records share a key', `Most records of ${hot.name} have ${key}.`, ...keys.examples),
     ],
     frames: [source.frame],
     path: fieldPath(list, source),

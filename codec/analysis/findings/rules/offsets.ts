@@ -232,13 +232,15 @@ function wordRepetition(model: ClusterModel, sight: Sight, repetition: Repetitio
   return [cause ? `${stuck} It starts over from its group's offset without having committed a later one.` : stuck, '']
 }
 
-function claimCommitted({ progress: { committed, group } }: Reader): Claim | undefined {
+function claimCommitted({ list }: ClusterModel, { progress }: Reader): Claim | undefined {
+  const { committed, committedSource: source, group } = progress
   const seen = committed.at()
   return (
     seen &&
     step(
       "The group's offset",
       `Group ${group ?? ''} has ${seen.value < 0 ? 'no committed offset' : `committed offset ${seen.value}`}.`,
+      seen.frame >= list.first && source?.frame === list.partner(seen.frame) && source,
       seen,
     )
   )
@@ -287,7 +289,7 @@ function describeRepetition(model: ClusterModel, sight: Sight, all: readonly Rep
       kind === 'reset'
         ? step("The consumer's position", `${client.name} is at offset ${delivered} of ${partition.name}.`, before)
         : step("The consumer's progress", `${partition.name} has been read up to offset ${delivered}.`, before),
-      kind !== 'reset' && claimCommitted(reader),
+      kind !== 'reset' && claimCommitted(model, reader),
       step('The consumer goes back', `${client.name} goes back to offset ${offset}.`, source),
       frames.count > 1 && claimRepeats(model, worst),
     ],

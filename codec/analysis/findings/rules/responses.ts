@@ -181,7 +181,7 @@ export const responseMismatch: FindingRule = ({
         const mismatch = order.check(nextFrame)
         if (mismatch) pushBounded(misordered, mismatch)
       }
-      const proven = misordered.filter((one) => order.isProven(one))
+      const proven = misordered.flatMap((one) => order.prove(one) ?? [])
       return groupBy(proven, (one) => sessionOf(one).client).map((own) => {
         const frames = own.map(({ response }) => response)
         return { ...describe(own[0]!)(frames, sight), path: own[0]!.path, frames }

@@ -95,7 +95,9 @@ function describeSlowBroker(model: ClusterModel, delay: Delay, witness: Wait | u
     subject: { kind: 'broker', name: model.brokers.nameOf(listener) },
     what: witness
       ? `${broker} stalled for ${length}, which delayed ${requests}.`
-      : `${broker} was late to respond to ${requests}, by ${length}. The capture does not show whether the broker or the network was slow.`,
+      : longest.isAnswered
+        ? `${broker} was late to respond to ${requests}, by ${length}. The capture does not show whether the broker or the network was slow.`
+        : describeSilence(model.brokers.describe(listener), delay),
     advice: witness ? "Check the broker's log, its host and the network to it for that time." : '',
     evidence: [
       claimWait(longest),
@@ -107,6 +109,18 @@ function describeSlowBroker(model: ClusterModel, delay: Delay, witness: Wait | u
         ),
     ],
   }
+}
+
+/** A response that never came is not known to be late. */
+function describeSilence(broker: string, delay: Delay): string {
+  const { waits, longest } = delay
+  const unanswered = waits.filter(({ isAnswered }) => !isAnswered)
+  const [sent, length] = [
+    `${clientsOf(unanswered)} sent ${apisOf(unanswered)}`,
+    formatDuration(longest.end - longest.sentAt),
+  ]
+  const others = unanswered.length < waits.length ? ' Other responses came late.' : ''
+  return `${sent}, and ${broker} had not responded after ${length}${formatRepeats(delay)}.${others} The capture does not show whether the broker was slow, or the request or its response was lost.`
 }
 
 /** The effects of a fault that only one client sees. */

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react'
 import {
   describeChecked,
+  describeNoFindings,
   FINDINGS_CAVEAT,
   formatNumber,
   type Finding,
@@ -42,7 +43,7 @@ export function Findings({
   return (
     <section className="findings" aria-labelledby="findings-title">
       <Phrase as="h2" id="findings-title">
-        {findings.length === 0 ? 'No findings' : formatCount(findings.length, 'finding')}
+        {findings.length === 0 ? describeNoFindings(state.coverage) : formatCount(findings.length, 'finding')}
         {!isFinal && ' so far'}
       </Phrase>
       {findings.length === 0 && (
