@@ -16,7 +16,7 @@ const VALUES = [
 ]
 
 export function writeSegment(): Promise<Uint8Array> {
-  const toRecord = (_: unknown, i: number) => ({ key: null, value: Buffer.from(VALUES[i % VALUES.length]!(i)) })
+  const toRecord = (_: unknown, i: number) => ({ key: null, value: Buffer.from(VALUES[i % VALUES.length](i)) })
   const batches = Array.from({ length: RECORDS / 100 }, (_, i) => ({
     baseOffset: BigInt(100 * i),
     records: Array.from({ length: 100 }, toRecord),

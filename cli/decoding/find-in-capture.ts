@@ -1,6 +1,6 @@
 /** The frames of a capture, in the sections in which `decode` prints them. */
 import { PassThrough } from 'node:stream'
-import { type FoundSection, FrameFinder, FrameList, InputError, ListedChunks } from '../../codec/index.ts'
+import { type FoundSection, type FrameFinder, type FrameList, InputError, ListedChunks } from '../../codec/index.ts'
 import { noteCoverage } from '../input/coverage.ts'
 import { type Inputs, readInputs } from '../input/read-inputs.ts'
 import { type Input, SECTION_LENGTH } from '../input/open-file.ts'

@@ -9,7 +9,7 @@ import {
   type SkipReason,
 } from '../../input/model/parsed-input.ts'
 import { matchAt } from '../../input/strings/literal.ts'
-import { SourceText } from '../../input/model/source-text.ts'
+import type { SourceText } from '../../input/model/source-text.ts'
 import { listLines } from '../../input/long/strays.ts'
 import { skipMarks } from '../../input/unwrap/unwrap.ts'
 import { hasTrait, isReadBy } from '../../input/model/input-forms.ts'
