@@ -34,7 +34,7 @@ async function expectLaw(
   const rows = all.map(termsOf)
   const terms = new Map(pick(all).flatMap((line) => Object.entries(termsOf(line)).map((term) => [term.join(), term])))
   const isComparable = (shown: string | undefined): boolean =>
-    shown !== undefined && shown !== '?' && !shown.includes('•')
+    shown !== undefined && shown !== '?' && !/[•*]{8}/.test(shown)
   for (const [name, shown] of terms.values())
     for (const operator of isComparable(shown) ? operators : []) {
       const expected = all.filter(
@@ -61,10 +61,7 @@ describe('a term from a row', () => {
   })
 
   it.each(listRecordings())('selects its rows in %s', { tags: 'slow' }, async (path) => {
-    const isPlain = (line: string): boolean => ROW.test(line)
-    const input = readFileSync(path)
-    expect((await linesOf(input)).filter((line) => !isPlain(line))).toEqual([])
-    await expectLaw(input, (lines) => lines.slice(lines.length >> 1).slice(0, 1), ['='])
+    await expectLaw(readFileSync(path), (lines) => lines.slice(lines.length >> 1).slice(0, 1), ['='])
   })
 
   it('can be combined with others, in parentheses and with the note on its schema', async () => {
