@@ -2,6 +2,7 @@
 import { currentUrl } from '../../routing/browser-history.ts'
 import { isServedByCli } from '../../routing/cli-assets.ts'
 import { asPage, lazyPart } from '../../ui/lazy-part.tsx'
+import { loadCode } from '../../ui/load-code.ts'
 import { ShareFrames } from './lazy-share.ts'
 
 export const CapturePage = lazyPart(
@@ -15,6 +16,12 @@ export const PastedConversation = lazyPart(
   'The conversation',
   asPage,
 )
+
+/** Undefined if the user gives up on the download. */
+export const loadPastedConversation = () =>
+  loadCode(() => import('./paste/pasted-conversation.tsx'), 'The conversation').catch(() => undefined)
+
+export const ItemList = lazyPart(async () => (await import('./paste/item-list.tsx')).ItemList, 'The list')
 
 export const PastedRecords = lazyPart(
   async () => (await import('./paste/pasted-records.tsx')).PastedRecords,
@@ -36,6 +43,7 @@ export const RecentDocuments = lazyPart(
 export const DECODER_PARTS = [
   RecentDocuments,
   ApiQuestion,
+  ItemList,
   CapturePage,
   PastedConversation,
   PastedRecords,

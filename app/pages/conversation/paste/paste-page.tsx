@@ -13,14 +13,13 @@ import type { Visit } from '../../../routing/router.ts'
 import { pageTitle } from '../../../text/page-title.ts'
 import { Button } from '../../../ui/button.tsx'
 import { asPage, lazyPart } from '../../../ui/lazy-part.tsx'
-import { PastedConversation } from '../lazy-parts.ts'
+import { ItemList, loadPastedConversation, PastedConversation } from '../lazy-parts.ts'
 import { hasList } from './describe-paste.ts'
 import { useClientChoiceWhile } from './errors/client-choice.tsx'
 import { MAX_LISTED_FRAMES, useEarlyFind } from './find-in-paste.ts'
 import { appendText, findBox, keepFocusThroughSteps, replaceByFiles } from './insert-text.ts'
-import { ItemList } from './item-list.tsx'
 import { namesConversation } from './linked-paste.ts'
-import { goToConversation, isConversation, openConversation } from './open-conversation.ts'
+import { goToConversation, isConversation } from './open-conversation.ts'
 import { PasteHead } from './paste-head.tsx'
 import { BoxFoot, Introduction, StartingPoints } from './paste-start.tsx'
 import { SelectedFrame } from './selected-frame.tsx'
@@ -59,21 +58,27 @@ function PasteViews({ visit }: { readonly visit: Visit }) {
   useLayoutEffect(() => {
     const early = findBox()?.value
     const wantsConversation = namesConversation()
-    const showConversation = (): void => {
+    let hasLeft = false
+    const showConversation = async (): Promise<void> => {
       const isThere = isConversation(paste.state)
-      if (isThere) openConversation(paste, visit)
+      const page = isThere ? await loadPastedConversation() : undefined
+      if (hasLeft) return
+      page?.openConversation(paste, visit)
       setLacksText(!isThere)
-      setView(isThere ? 'conversation' : 'text')
+      setView(page ? 'conversation' : 'text')
     }
     const stop = syncPaste(
       paste,
       visit,
       () => wantsConversation || setView('text'),
-      () => wantsConversation && showConversation(),
+      () => wantsConversation && void showConversation(),
     )
     // It was typed or pasted into the prerendered box.
     if (early) startPaste(early, paste)
-    return stop
+    return () => {
+      hasLeft = true
+      stop()
+    }
   }, [paste, visit])
   useLayoutEffect(() => (view === 'text' ? keepFocusThroughSteps(paste) : undefined), [paste, view])
   useLayoutEffect(() => forgetOldAnnouncements(paste), [paste])
@@ -178,7 +183,7 @@ function TextView({ lacksText, isTyping }: TextViewProps) {
           {isEmpty && <BoxFoot />}
         </TextEditor>
         <StorageLine className="is-below-text" />
-        {found && item && hasList(found) && <ItemList shown={shown} selected={item} />}
+        <Suspense>{found && item && hasList(found) && <ItemList shown={shown} selected={item} />}</Suspense>
         <Notes showsBytes={item?.kind !== 'error'} />
         {isEmpty && <StartingPoints />}
         {withoutBytes && <TextWithoutBytes found={withoutBytes} />}
