@@ -87,11 +87,11 @@ it('warns of nothing in a sound response', async () => {
   expect(list()).not.toMatch(/Warning|malformed/)
 })
 
-it('fixes the correlation id of a response', async () => {
-  const user = await renderApp('?paste')
+it.each([1440, 390])('fixes the correlation id of a response, at %i px', async (width) => {
+  const user = await renderApp('?paste', { width, height: 900 })
   const box = screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Bytes in any form' })
   fireEvent.change(box, { target: { value: `${HEARTBEAT}\n00000006 00000008 0000` } })
   await screen.findAllByText('The correlation id is 8, but the request has 7.')
-  await user.click(await within(find('.verdict')).findByRole('button', { name: 'Apply fix' }))
+  await user.click(await screen.findByRole('button', { name: 'Apply fix' }))
   await waitFor(() => expect(box.value).toBe(`${HEARTBEAT}\n00000006 00000007 0000`))
 })

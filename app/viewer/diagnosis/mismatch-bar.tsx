@@ -2,10 +2,13 @@
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
 import { formatQuantity, type ResponseMismatch } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
+import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
 import { useOverlay } from '../../ui/overlay.ts'
 import { Phrase } from '../../ui/phrase.tsx'
+import { NARROW, useMedia } from '../../ui/use-media.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
+import { applyFix } from './verdict-slot.tsx'
 
 export function MismatchBar({ frames, isHeld }: { readonly frames: readonly JudgedFrame[]; readonly isHeld: boolean }) {
   const box = useRef<HTMLDivElement>(null)
@@ -19,10 +22,18 @@ export function MismatchBar({ frames, isHeld }: { readonly frames: readonly Judg
     return () => observer.disconnect()
   }, [isHeld])
   const response = frames.find(({ mismatches }) => mismatches)
+  const fix = response?.verdict.fix
+  // There the verdict has no room for its button.
+  const isPhone = useMedia(NARROW)
   const isSound = frames.every(({ verdict }) => verdict.level === 'ok')
   return (
     <div ref={box} className="mismatch-bar">
       {response ? <MismatchList response={response} /> : isSound && <p>No warning is left.</p>}
+      {isPhone && response && fix && (
+        <Button variant="solid" className="diagnosis-fix" onClick={() => applyFix(response, fix)}>
+          Apply fix
+        </Button>
+      )}
     </div>
   )
 }

@@ -71,10 +71,11 @@ export function useMismatches(frames: readonly JudgedFrame[]): readonly JudgedFr
   const lead = assessment && rankEntries(assessment)[0]
   const path = lead?.kind === 'mismatch' ? lead.path : undefined
   const [document, partner] = [response?.shown.document, response?.partner]
-  // A pair opens on its first mismatch. An edit never moves the selection.
+  // A pair opens on its first mismatch, unless a diagnosis finds another cause. An edit never moves the selection.
+  const isFinal = response?.isPending === false
   useEffect(() => {
-    if (document && partner && path !== undefined) selectOnArrival(document, partner, path)
-  }, [document, partner, path])
+    if (document && partner && path !== undefined && isFinal) selectOnArrival(document, partner, path)
+  }, [document, partner, path, isFinal])
 
   return useMemo(() => {
     if (isLoading) return frames.map((frame) => ({ ...frame, isPending: true }))

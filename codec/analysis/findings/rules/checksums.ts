@@ -60,7 +60,7 @@ function draft(
       what: `${deed} ${cause}${mistake.refusal ? ' The broker refused it with CORRUPT_MESSAGE.' : ''}`,
       advice,
       evidence: [
-        step('A CRC is wrong', `${deed} ${cause}`, inFrame(index, path)),
+        step('A CRC is wrong', deed, inFrame(index, path)),
         mistake.refusal &&
           step(
             'The broker refuses the batch',
