@@ -39,6 +39,7 @@ import { literalAsValue, withoutRecordsLength, withRecordsLength, withReplacemen
 import { toPrintedFrame } from './printed-frames.ts'
 import type { Cut } from '../split/split-gaps.ts'
 import { listHoles, sliceWithHoles, withRest } from './cut-frames.ts'
+import { API } from '../../catalog/api-keys.ts'
 
 /**
  * Recognises text, or bytes that may be text, and gives the frames in it. Never rejects on input: a text without bytes has
@@ -145,6 +146,8 @@ export class FrameFinder {
     const identified = identify(parts, spec, this.#state)
     const reads = Math.min(MAX_READS_PER_FRAME, Math.ceil(MAX_READS_PER_INPUT / parts.length))
     const hasWords = input.skipped.some(({ why }) => WORDS.includes(why))
+    /** The last chunk that has shown a login or a secret. */
+    let secretChunk = -1
     for (const [done, part] of parts.entries()) {
       const chunk = chunks[part.chunk]!
       const { form = input.form, recordsLengthWidth = 0 } = chunk
@@ -158,7 +161,10 @@ export class FrameFinder {
       if (request) pending.cancel(id, request)
       onProgress?.({ stage: 'frames', done, total: parts.length })
       const found = mayBePrintedValue(chunk, hasWords) ? literalAsValue(step.found, chunk) : step.found
-      const own = frameOf(found, chunk, part.cut, spec, this.#secrets)
+      // What is left of a frame whose start is in a gap can be the end of a password.
+      const mayBeSecret = part.format === UNRECOGNISED_FORMAT && part.chunk === secretChunk
+      const own = frameOf(found, chunk, { cut: part.cut, mayBeSecret }, spec, this.#secrets)
+      if (own.hasSecrets || LOGIN_APIS.includes(own.spec.apiKey ?? -1)) secretChunk = part.chunk
       const frame = {
         ...(part.cut ? withRest(own, sliceWithHoles(chunk, part.start, part.cut.restEnd)) : own),
         start: part.start + recordsLengthWidth,
@@ -168,6 +174,8 @@ export class FrameFinder {
     }
   }
 }
+
+const LOGIN_APIS: readonly number[] = [API.SaslHandshake, API.SaslAuthenticate]
 
 const isPlain = ({ printed, frame }: InputChunk): boolean => !printed && !frame
 
@@ -284,7 +292,7 @@ const BINARY_PROTOCOLS: readonly Foreign['protocol'][] = ['tls', 'proxy', 'postg
 function frameOf(
   { frame, layout: known }: Identified,
   input: InputChunk,
-  cut: Cut | undefined,
+  { cut, mayBeSecret }: { readonly cut: Cut | undefined; readonly mayBeSecret: boolean },
   stated: Partial<FrameSpec>,
   secrets: KnownSecrets,
 ): FoundFrame {
@@ -306,6 +314,7 @@ function frameOf(
   const layout = known && !cut ? known : decodePlain(bytes, spec)
   // A frame masks its own secrets.
   const isSecretValue = input.hasSecret === true && spec.format.startsWith('reading:')
+  const secretPath = mayBeSecret ? ALL_ROWS : isSecretValue ? ROOT_PATH : undefined
   return {
     bytes,
     start,
@@ -313,7 +322,7 @@ function frameOf(
     spec,
     sure,
     candidates,
-    ...inspectNested(layout, secrets, input.connection, isSecretValue ? [[ROOT_PATH, 'secret']] : []),
+    ...inspectNested(layout, secrets, input.connection, secretPath === undefined ? [] : [[secretPath, 'secret']]),
     ...(foreign && { worst: 'error' as const }),
     holes: listHoles(input, start, end, cut !== undefined),
     leftOut: [],

@@ -11,6 +11,8 @@ import { WRITERS } from '../../testdata/paste/writers.ts'
 import { runs } from '../../testdata/runs.ts'
 import { hasRequestHeader } from '../../input/proof/whole-frames.ts'
 import { startsValidRecords } from '../../records/valid-records.ts'
+import { maskSecrets } from '../../layout/secrets.ts'
+import { utf8Decode } from '../../bytes/utf8.ts'
 
 const ROW = 16
 type Dump = (bytes: Uint8Array) => string
@@ -180,4 +182,22 @@ it.each([
   const line = { dir: 'request', apiKey: 36, version: 1, hex, size: login.length, complete: false, ...gaps }
   const [frame] = await framesIn(JSON.stringify(line))
   expect([frame!.bytes.length, frame!.spec.gap, listProblems(frame!)]).toEqual([24, { length: 10 }, ['gap']])
+})
+
+it('lines that are each shortened at their end are each a frame', async () => {
+  const response = withInt32(withInt32(new Uint8Array(24), 0, 300), 4, 3)
+  const text = [login, response, login].map((bytes) => `${hexEncode(bytes.subarray(0, 24), ' ')} ...`).join('\n')
+  expect((await framesIn(text)).map(({ bytes, spec }) => [bytes.length, spec.side])).toEqual([
+    [24, 'request'],
+    [24, 'response'],
+    [24, 'request'],
+  ])
+})
+
+it('the end of a password whose frame begins in the gap is masked', async () => {
+  const handshake = encodeFrame({ side: 'request', apiKey: 17, version: 1, body: { mechanism: 'PLAIN' } })
+  const frames = await framesIn(shorten(concat([handshake, login]), DUMPS.xxd!, [{ start: 16, end: 96 }], [])!)
+  const tail = frames.at(-1)!
+  expect(utf8Decode(tail.bytes)).toContain('staple')
+  expect(utf8Decode(maskSecrets(tail.layout))).toMatch(/^\*+$/)
 })

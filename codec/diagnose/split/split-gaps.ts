@@ -202,6 +202,8 @@ class GapSplitter {
       const size = attempts < MAX_ATTEMPTS ? this.#sizeAt(at, end) : undefined
       if (size === undefined) continue
       const rest = bytes.subarray(at, end)
+      const isAtGap = gaps[next - 1]?.at === at && gaps[next - 1]!.length === undefined
+      if (this.#framing === FRAMES && isAtGap && this.#startsNextLine(rest)) return at
       if (this.#framing === FRAMES && this.#startsResponse(rest, size, missing)) return at
       if (!(this.#framing === BATCHES ? mayBeBatch(rest, size) : hasRequestHeader(rest, 4))) continue
       if (size <= rest.length) attempts++
@@ -213,6 +215,12 @@ class GapSplitter {
   #startsBatch(at: number, end = this.#endOfRun(at)): boolean {
     const rest = this.bytes.subarray(at, end)
     return startsValidRecords(rest) || (rest.length >= TIMED_BATCH_BYTES && startsPartialBatch(rest))
+  }
+
+  /** A log shortens each frame at its end. So directly after a gap, a header is enough. */
+  #startsNextLine(bytes: Uint8Array): boolean {
+    if (hasRequestHeader(bytes, 4)) return int32At(bytes, 4) !== 0
+    return bytes.length >= MIN_FRAME_BYTES && this.#lastId !== 0 && int32At(bytes, 4) === this.#lastId
   }
 
   /** Its correlation id is near that of the frames before the gap, and its size leads to the end or to a later id. */
