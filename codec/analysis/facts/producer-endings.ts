@@ -11,13 +11,13 @@ interface Attempt {
   readonly time: Micros
   /** As in its message. */
   readonly epoch: number
-  readonly connection: Connection | undefined
   /** The frame with the broker's answer; undefined until then. */
   answeredAt: FrameIndex | undefined
 }
 
 export interface EndRequest extends Attempt {
   readonly kind: 'end'
+  readonly connection: Connection | undefined
   readonly wanted: Decision
   /** From EndTxn v5 on, each transaction has an epoch of its own (KIP-890). */
   readonly namesTransaction: boolean
@@ -27,6 +27,7 @@ export interface EndRequest extends Attempt {
 /** A successful InitProducerId response. */
 interface NewEpoch extends Attempt {
   readonly kind: 'init'
+  readonly clientId: string | undefined
   /** The epoch in its request, which only a running producer has (KIP-360); otherwise -1. */
   readonly formerEpoch: number
   /** The latest response before it with CONCURRENT_TRANSACTIONS for this transactional id; -1 without one. */
@@ -37,6 +38,7 @@ interface NewEpoch extends Attempt {
 /** A marker in a WriteTxnMarkers request. */
 interface SentMarker extends Attempt {
   readonly kind: 'marker'
+  readonly connection: Connection | undefined
   readonly decision: Decision
   /** Whether the input is a saved part, which can lack earlier markers. */
   readonly isInPart: boolean
@@ -143,13 +145,13 @@ function endsBatch(marker: SentMarker, { epoch, hasOwnEpoch, time }: Sending): b
 function provesAbort(init: NewEpoch, { frame, time, epoch, hasOwnEpoch }: Sending): boolean {
   const { formerEpoch, blindSpots } = init
   const fitsAbort = formerEpoch < 0 ? init.epoch === epoch + 2 : formerEpoch === epoch && init.epoch === epoch + 1
-  if (!fitsAbort || blindSpots?.hides(init.connection?.clientId, time, init.time) === true) return false
+  if (!fitsAbort || blindSpots?.hides(init.clientId, time, init.time) === true) return false
   const wasDeferred = init.deferredAt > frame
   return wasDeferred || (formerEpoch < 0 && !hasOwnEpoch && blindSpots?.hasSeam(time, init.time) !== true)
 }
 
 /** Whether lost packets, or the filter of a saved file, can hide an earlier attempt on the same connection. */
-function mayFollowUnseen({ connection, time }: EndAttempt, since: Micros): boolean {
+function mayFollowUnseen({ connection, time }: EndRequest | SentMarker, since: Micros): boolean {
   const during = <Gap extends { readonly from: Micros; readonly to: Micros }>(gaps: readonly Gap[] = []): Gap[] =>
     gaps.slice(
       bisect(0, gaps.length, (i) => gaps[i]!.to < since),
