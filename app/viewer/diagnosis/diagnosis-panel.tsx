@@ -34,7 +34,7 @@ import { FixPreview, offsetText } from './fix-preview.tsx'
 import { nameDecoding } from './name-decoding.ts'
 import { type FrameRemark, listOtherExplanations, listRemarks } from './remarks.ts'
 import { type JudgedFrame, nameReader } from './use-verdicts.ts'
-import { applyFix } from './verdict-slot.tsx'
+import { applyFix } from './apply-fix.ts'
 import './diagnosis-panel.css'
 
 interface ExplanationItemProps {

@@ -8,7 +8,7 @@ import { useOverlay } from '../../ui/overlay.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
-import { applyFix } from './verdict-slot.tsx'
+import { applyFix } from './apply-fix.ts'
 
 export function MismatchBar({ frames, isHeld }: { readonly frames: readonly JudgedFrame[]; readonly isHeld: boolean }) {
   const box = useRef<HTMLDivElement>(null)

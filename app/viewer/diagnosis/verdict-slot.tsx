@@ -1,14 +1,12 @@
 /** The verdict's fixed place in the pane's bar: one short sentence, with Apply fix. */
 import { useRef } from 'react'
-import { specLabel } from '../../../codec/index.ts'
-import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { titleOfCause } from '../../text/hedged-cause.ts'
 import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
-import { say, sayUndoable } from '../../ui/messages.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
+import { applyFix } from './apply-fix.ts'
 import { MismatchButton } from './mismatch-slots.ts'
 import { type JudgedFrame, WITHHELD } from './use-verdicts.ts'
 import type { Headline } from './verdict.ts'
@@ -16,42 +14,6 @@ import './verdict-slot.css'
 
 /** Shown instead of the sentence when the slot is too narrow for it. */
 const SHORT_TITLES = { ok: 'Well-formed', warning: 'Warning', error: 'Malformed' } as const
-
-/** Applies a fix, or decodes the frame in another way, as one step of undo, and marks what it changed. */
-export function applyFix(
-  { shown: { document, fault }, onStep, keepsSpec }: JudgedFrame,
-  fix: NonNullable<Headline['fix']>,
-): void {
-  const before = document.store.getState()
-  if (before.lockReason) return say(before.lockReason)
-  const isSame = 'bytes' in fix && fix.bytes === before.bytes
-  if ('bytes' in fix) {
-    const { bytes, spec, splices } = fix
-    if (onStep) onStep({ bytes, spec })
-    else document.amend(keepsSpec ? { bytes } : { bytes, spec })
-    // `onStep` may have opened the bytes on another page.
-    if (document.store.getState().bytes === bytes) document.markFix(before.layout, splices)
-  } else {
-    for (const edit of fix) void document.edit(edit)
-    document.settle()
-    if (fix.length > 1) void document.flush().then(() => document.markFix(before.layout))
-    // The row was unfolded only because it had a problem. Selecting it keeps it in view.
-    if (fault) selectionStore.getState().select(document.id, fault.path, 'inspector')
-  }
-  if (isSame) say(`Decoded as ${specLabel(fix.spec)}.`)
-  else void sayFixed(document)
-}
-
-/** The message is true only until the bytes change again. */
-async function sayFixed(document: ByteDocument): Promise<void> {
-  const retract = sayUndoable('Fix applied. Undo restores the bytes.')
-  await document.flush()
-  const stop = document.store.subscribe((now, before) => {
-    if (now.bytes === before.bytes) return
-    retract()
-    stop()
-  })
-}
 
 /** Tab reaches Apply fix before the diagnosis, so the button says what it fixes. */
 const describeFix = ({ mistakes, fault }: Headline): string | undefined =>

@@ -1,7 +1,7 @@
 /** Gives the capture page the frames of a paste, and finds their documents again. */
 import { isInputProblem, sameBytes } from '../../../../codec/index.ts'
 import type { ByteDocument } from '../../../document/byte-document.ts'
-import type { Paste, Pasted } from '../../../features/paste/paste.ts'
+import type { Paste } from '../../../features/paste/paste.ts'
 import type { Visit } from '../../../routing/router.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { showFiles } from '../capture/open-from-url.ts'
