@@ -152,6 +152,47 @@ it.each(['frames', 'batches'])('500 %s with 40 gaps keep all that is whole', asy
   expectOwnBytes(await framesIn(shorten(concat(units), DUMPS.xxd!, gaps, [])!), units, gaps)
 })
 
+describe('a frame of which a gap leaves only a few bytes', () => {
+  const rowsOf = (bytes: Uint8Array, start: number, end: number): string[] =>
+    Array.from({ length: Math.ceil((end - start) / ROW) }, (_, i) => start + ROW * i).map(
+      (at) => `${at.toString(16).padStart(8, '0')}  ${hexEncode(bytes.subarray(at, Math.min(end, at + ROW)), ' ')}`,
+    )
+  const request = (apiKey: number, version: number, correlationId: number): Uint8Array =>
+    encodeFrame({ side: 'request', apiKey, version, header: { correlationId, clientId: 'ferry-terminal' }, body: {} })
+  const HEADS = [8, 9, 11, 12, 14, 16, 20]
+  const first = request(10, 2, 1)
+
+  async function readSecond(second: Uint8Array, head: number): Promise<FoundFrame> {
+    const bytes = concat([first, second, request(12, 2, 3)])
+    const at = first.length + head
+    const frames = await framesIn([...rowsOf(bytes, 0, at), '...', ...rowsOf(bytes, at + 4, bytes.length)].join('\n'))
+    expect(frames.map(({ start }) => start)).toEqual([0, first.length, first.length + second.length - 4])
+    return frames[1]!
+  }
+
+  it.each([0, 1, 11, 14])('is the request of API %i that it was, or not recognised', async (apiKey) => {
+    for (const head of HEADS) {
+      const { spec } = await readSecond(request(apiKey, 4, 2), head)
+      const isShown = apiKey !== 0 && head >= 12
+      if (isShown || spec.format !== 'reading:unrecognised')
+        expect(spec, `${head} bytes`).toMatchObject({ format: 'size+header+body', side: 'request', apiKey })
+    }
+  })
+
+  it.each(HEADS)('is a response only by its correlation id, with %i bytes', async (head) => {
+    const response = (correlationId: number): Uint8Array =>
+      encodeFrame({
+        side: 'response',
+        apiKey: 10,
+        version: 2,
+        header: { correlationId },
+        body: { host: 'ferry.example' },
+      })
+    expect((await readSecond(response(1), head)).spec).toMatchObject({ side: 'response', apiKey: 10, version: 2 })
+    expect((await readSecond(response(70_000), head)).spec.format).toBe('reading:unrecognised')
+  })
+})
+
 const login = encodeFrame({
   side: 'request',
   apiKey: 36,
