@@ -1,12 +1,12 @@
 /** Remarks on bytes that decode cleanly: allowed, but not always expected. */
 import { ERROR } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
-import { MEANINGS } from '../catalog/meaning-tables.ts'
 import { headerVersionOf } from '../frame/header.ts'
 import type { Layout } from '../layout/layout.ts'
 import { ASTERISK } from '../layout/secrets.ts'
 import type { Severity } from '../layout/problem.ts'
 import type { Remark, RemarkCode } from './diagnosis.ts'
+import { findErrorAsThrottle } from './error-as-throttle.ts'
 import { byOffset, remarkOnRecords } from './record-remarks.ts'
 import { decodesCleanly, severeProblems } from './severe-problems.ts'
 import { isText } from './score/value-scores.ts'
@@ -69,14 +69,6 @@ export function remarksOn(layout: Layout, expectedId?: number, checksValues = tr
   }
   const ofRecords = checksValues && decodesCleanly(layout) ? remarkOnRecords(layout) : []
   return [...found.values(), ...ofRecords].sort(byOffset)
-}
-
-/** An ErrorCode before a ThrottleTimeMs of 0 still decodes: as the upper half of the throttle time, before an error code of 0. */
-function findErrorAsThrottle(layout: Layout): { row: number; errorCode: number } | undefined {
-  const row = layout.subject.side === 'response' ? layout.row('body.ThrottleTimeMs') : -1
-  if (row < 0 || layout.row('body.ErrorCode') !== row + 1 || layout.value(row + 1) !== 0) return undefined
-  const errorCode = Number(layout.value(row)) / 65_536
-  return errorCode !== 0 && errorCode in MEANINGS.table('errors')!.values ? { row, errorCode } : undefined
 }
 
 /** The header version that the API and version call for, if another was chosen. That of a newer version is not known. */

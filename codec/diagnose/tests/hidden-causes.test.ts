@@ -3,7 +3,9 @@ import { describe, expect, it } from 'vitest'
 import { concat, spliced, type Splice } from '../../bytes/byte-arrays.ts'
 import { hexDecode, hexEncode } from '../../bytes/hex.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
-import { getApi } from '../../catalog/apis.ts'
+import { getApi, listApis } from '../../catalog/apis.ts'
+import { MEANINGS } from '../../catalog/meaning-tables.ts'
+import { listApisReturning } from '../../explain/error-places.ts'
 import { decodeFrame } from '../../frame/decode.ts'
 import { encodeFrame } from '../../frame/encode-frame.ts'
 import type { Side } from '../../frame/header.ts'
@@ -179,13 +181,40 @@ describe('one of two adjacent strings is missing', () => {
 describe('ErrorCode before ThrottleTimeMs', () => {
   const findRemark = (layout: Layout) => remarksOn(layout).find(({ code }) => code === 'error-as-throttle')
 
-  it.each(['Heartbeat', 'LeaveGroup', 'SyncGroup', 'EndTxn', 'FindCoordinator'])('gets a remark in %s', (api) => {
+  it.each([
+    ['Heartbeat', 27, 'REBALANCE_IN_PROGRESS'],
+    ['LeaveGroup', 25, 'UNKNOWN_MEMBER_ID'],
+    ['SyncGroup', 27, 'REBALANCE_IN_PROGRESS'],
+    ['EndTxn', 48, 'INVALID_TXN_STATE'],
+    ['FindCoordinator', 15, 'COORDINATOR_NOT_AVAILABLE'],
+  ])('gets a remark in %s', (api, code, name) => {
     const remarkFor = (throttleTimeMs: number, errorCode = 0) =>
       findRemark(frame(api, 'response', 1, { throttleTimeMs, errorCode }))
-    expect(formatRemark(remarkFor(27 << 16)!)).toMatch(/ThrottleTimeMs: .* ErrorCode 27 \(REBALANCE_IN_PROGRESS\)/)
+    expect(formatRemark(remarkFor(code << 16)!)).toContain(
+      `ThrottleTimeMs: this is probably ErrorCode ${code} (${name})`,
+    )
     expect(remarkFor(-1 << 16)).toBeDefined()
-    for (const throttle of [0, 1500, 60_000, (27 << 16) + 1, 999 << 16]) expect(remarkFor(throttle)).toBeUndefined()
-    expect(remarkFor(27 << 16, 25)).toBeUndefined()
+    for (const throttle of [0, 1500, 60_000, 65_536, (code << 16) + 1, 999 << 16])
+      expect(remarkFor(throttle)).toBeUndefined()
+    expect(remarkFor(code << 16, 25)).toBeUndefined()
+  })
+
+  it('gets one for exactly the errors that the API returns', () => {
+    const errors = Object.entries(MEANINGS.table('errors')!.values).map(([code, { name }]) => ({
+      code: Number(code),
+      apis: /^(UNKNOWN_SERVER_ERROR|UNSUPPORTED_VERSION)$/.test(name) ? listApis() : listApisReturning(name),
+    }))
+    for (const api of listApis()) {
+      const respond = (version: number, throttleTimeMs: number): Layout =>
+        frame(api.name, 'response', version, { throttleTimeMs })
+      const hasBoth = (layout: Layout): boolean =>
+        layout.row('body.ThrottleTimeMs') >= 0 && layout.row('body.ErrorCode') === layout.row('body.ThrottleTimeMs') + 1
+      const versions = Array.from({ length: api.versions.hi - api.versions.lo + 1 }, (_, i) => api.versions.lo + i)
+      const version = versions.find((one) => hasBoth(frame(api.name, 'response', one, {})))
+      if (version === undefined) continue
+      const remarked = errors.filter(({ code }) => findRemark(respond(version, code << 16))).map(({ code }) => code)
+      expect(remarked, api.name).toEqual(errors.filter(({ apis }) => apis.includes(api)).map(({ code }) => code))
+    }
   })
 
   it('gets none in a sound frame', () => {
