@@ -214,3 +214,19 @@ it.each([
   const layouts = [request, response('ConsumerGroupHeartbeat', 1, { memberEpoch })]
   expect(layouts.map((layout) => textOf(labelFrame(layout)))).toEqual([sent, answered])
 })
+
+describe('partitions without their topic', () => {
+  const partOf = (...partitions: [errorCode: number, index: number][]): Layout =>
+    decodeAs(
+      Uint8Array.from(
+        partitions.flatMap(([code, index]) => [0, code, 0, 0, 0, index, 0, 0, 0, 7, 0, 0, 0, 0, 0, 0, 0, 0]),
+      ),
+      { format: 'part:Topics.Partitions', side: 'response', apiKey: 3, version: 4 },
+    )
+
+  it('are named by their index', () => {
+    expect(textOf(labelFrame(partOf([0, 2])))).toBe('partition 2, LeaderId 7')
+    expect(textOf(labelFrame(partOf([0, 0], [0, 1], [0, 2])))).toBe('partitions [0, 1, 2], LeaderId 7')
+    expect(textOf(errorsOf(partOf([0, 0], [5, 1])))).toBe('LEADER_NOT_AVAILABLE for PartitionIndex 1')
+  })
+})

@@ -46,9 +46,12 @@ function indexRowIn(context: PickContext, row: number): number {
   return -1
 }
 
+/** A part of a message can begin below its topic. */
+const lacksTopic = ({ layout }: PickContext, topic: string): boolean => topic === '' && layout.subject.kind === 'part'
+
 function toPartition(context: PickContext, row: number, topic: string): NamedPartition {
   const index = Number(context.layout.value(indexRowIn(context, row)))
-  return { row, topic, index, name: `${topic}-${index}` }
+  return { row, topic, index, name: lacksTopic(context, topic) ? `partition ${index}` : `${topic}-${index}` }
 }
 
 /** The struct that has the array of this element. */
@@ -109,7 +112,8 @@ export const partitions =
     if (first && chosen.length > 1 && chosen.length <= MAX_NUMBERS && areAlike) {
       const numbers = chosen.map(({ index }) => index).sort((a, b) => a - b)
       const { path } = namePartition(context, first)
-      return withLabel([text(`${shorten(first.topic)} [${numbers.join(', ')}]`, path)], picked[0]!.map(withEach))
+      const owner = lacksTopic(context, first.topic) ? 'partitions' : shorten(first.topic)
+      return withLabel([text(`${owner} [${numbers.join(', ')}]`, path)], picked[0]!.map(withEach))
     }
     const items = chosen
       .slice(0, MAX_ITEMS)
