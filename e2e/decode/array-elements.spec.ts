@@ -20,7 +20,7 @@ async function shareLink(page: Page): Promise<string> {
 test('elements are guessed once the API is named, edited, stored and shared', async ({ page }) => {
   await paste(page, `${FIRST} ${PARTITION}`)
   await answer(page, 'Metadata (3)')
-  await expect(heading(page)).toHaveText('Probably Topics.Partitions of Metadata response v4')
+  await expect(heading(page)).toHaveText('Probably Topics.Partitions of Metadata response v0 to v4')
   await expect(page.locator('.tree [data-path="Partitions[1].ErrorCode"]')).toContainText('partition')
   const leader = page.locator('.tree [data-path="Partitions[1].LeaderId"]')
   await leader.locator('.row-name').click()
@@ -29,7 +29,7 @@ test('elements are guessed once the API is named, edited, stored and shared', as
   await expectBytes(page.getByRole('grid').first(), edited)
   await page.keyboard.press('Enter')
   await page.reload()
-  await expect(heading(page)).toContainText('Topics.Partitions of Metadata response v4')
+  await expect(heading(page)).toContainText('Topics.Partitions of Metadata response v0 to v4')
   await expectBytes(page.getByRole('grid').first(), edited)
   await page.goto(await shareLink(page))
   await expect(page).toHaveURL(/format=part%3ATopics.Partitions/)

@@ -28,6 +28,10 @@ test.each([
     { format: 'size+header+body', side: 'request', apiKey: 3, version: 1 },
     'Decoding it as Metadata v1 request is a guess.',
   ],
+  [
+    { format: 'part:Brokers', side: 'response', apiKey: 3, version: 8 },
+    'Decoding it as Brokers of Metadata response is a guess.',
+  ],
 ] as const)('a guess keeps only the capitals of names: %o', (spec, sentence) => {
   expect(describeGuess(spec)).toBe(sentence)
 })

@@ -16,6 +16,7 @@ import {
   hasSecrets,
   isAboutRelease,
   isBroken,
+  isPart,
   judgeLayout,
   labelValue,
   type Layout,
@@ -236,4 +237,4 @@ export const asPartOfSentence = (name: string): string =>
 export const describeGuess = (spec: FrameSpec, openVersions?: string): string =>
   openVersions
     ? `Only the version is unknown: ${openVersions}, with the same fields.`
-    : `Decoding it as ${asPartOfSentence(specLabel(spec))} is a guess.`
+    : `Decoding it as ${asPartOfSentence(specLabel(isPart(spec) ? { ...spec, version: undefined } : spec))} is a guess.`

@@ -17,7 +17,7 @@ import { titleOfCause } from '../../../text/hedged-cause.ts'
 import { withRowLabels } from '../../../text/row-labels.ts'
 import { countRecords, type FoundFrame, type PasteItem } from '../../../workers/paste-types.ts'
 import { lacksEnd } from '../frame-documents.ts'
-import { formOf, nameForm, nameRecords, nameSpec } from './describe-paste.ts'
+import { formOf, nameForm, nameReading, nameRecords } from './describe-paste.ts'
 import type { ShownText } from '../../../features/paste/shown-text.ts'
 
 interface ItemWords {
@@ -80,12 +80,12 @@ function describeFrame({ index, partner = index }: PasteItem, shown: ShownText, 
   const { found, documents, linesOf } = shown
   const { frames, items } = found!
   const frame = frames[index]!
-  const { spec, worst } = documents.withEdits(frame)
+  const { spec, bytes, worst } = documents.withEdits(frame)
   const isAsFound = spec === frame.spec
   const origin = describeOrigin(shown, frame)
   if (frame.foreign && isAsFound)
     return { name: foreignProtocolName(frame.foreign).replace(/^an? /, ''), error: 'not Kafka', origin }
-  const name = nameSpec(spec)
+  const name = nameReading({ spec, bytes }, frame)
   if (spec.format === UNRECOGNISED_FORMAT) return { name, origin }
   const request = partner < index ? items.find((one) => one.kind === 'frame' && one.index === partner) : undefined
   const notes = [

@@ -4,6 +4,7 @@ import {
   formatCount,
   formatNumber,
   type FrameSpec,
+  groupCandidates,
   hasTrait,
   type InputForm,
   isFramed,
@@ -11,7 +12,9 @@ import {
   isPart,
   isInputProblem,
   type KafkaClient,
+  listAlikeVersions,
   listInputForms,
+  listPartSpecs,
   sameSpec,
   specTitle,
   UNRECOGNISED_FORMAT,
@@ -96,10 +99,20 @@ function nameFrame(selected: FoundFrame, document: ByteDocument): string {
   const hasName = bytes.length > 0 && (spec.apiKey !== undefined || !isFramed(spec))
   const isNamed = (isPart(spec) ? chosen?.format : chosen?.apiKey) !== undefined
   const isGuess = hasName && (chosen ? isGuessed(spec, selected) && !isNamed : isAsFound && !selected.sure)
-  return isGuess ? `Probably ${asPartOfSentence(nameSpec(spec))}` : nameSpec(spec)
+  const name = nameReading({ spec, bytes }, selected)
+  return isGuess ? `Probably ${asPartOfSentence(name)}` : name
 }
 
-export function nameSpec(spec: FrameSpec): string {
+/** A few elements fit many versions alike. Unless one was chosen, the name of a part has them all. */
+export function nameReading({ spec, bytes }: { spec: ChosenSpec; bytes: Uint8Array }, found: FoundFrame): string {
+  if (!isPart(spec) || !isGuessed(spec, found) || spec.chosen?.version !== undefined) return nameSpec(spec)
+  const { format, side, apiKey } = spec
+  const all = listPartSpecs({ format, side, apiKey }).map((one) => ({ spec: one, clean: true, score: 0 }))
+  const [alike] = groupCandidates(listAlikeVersions(bytes, spec, all))
+  return alike ? `${nameSpec({ ...spec, version: undefined })} ${alike.versions}` : nameSpec(spec)
+}
+
+function nameSpec(spec: FrameSpec): string {
   if (!isOfMessage(spec)) return specTitle(spec)
   const version = spec.version === undefined ? '' : ` v${spec.version}`
   return `${specTitle({ ...spec, version: undefined })} ${spec.side ?? 'frame'}${version}`
