@@ -66,6 +66,7 @@ const DIAGNOSE_LAYERS = [
   'severe-problems.ts',
   'possible-specs.ts',
   'score',
+  'error-as-throttle.ts',
   'record-remarks.ts',
   'remarks.ts',
   'repair',
