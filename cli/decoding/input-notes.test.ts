@@ -31,12 +31,16 @@ it('lists the skipped parts that look like bytes first', async () => {
   expect(out).toMatch(/Skipped text:.*\n {2}line 4, column 1: a comment, with what looks like bytes\n/)
 })
 
-it('refuses an oversized raw file by its size', async () => {
+it.each([
+  [['big.bin'], 'sizeOf'],
+  [['-'], 'sizeOfStdin'],
+  [[], 'sizeOfStdin'],
+])('refuses an oversized raw file by its size: %j', async (names, measure) => {
   let reads = 0
   async function* chunks(): AsyncGenerator<Uint8Array> {
     while (reads++ < 100) yield await Promise.resolve(new Uint8Array(1 << 16).fill(0x81))
   }
-  const { status, notes } = await runWith(['decode', 'big.bin'], '', { chunks, sizeOf: () => 3 * 2 ** 30 })
+  const { status, notes } = await runWith(['decode', ...names], '', { chunks, [measure]: () => 3 * 2 ** 30 })
   expect([status, notes, reads < 10]).toEqual([1, expect.stringContaining('exceeds the limit of 2 GiB'), true])
 })
 

@@ -36,7 +36,7 @@ export async function openFrames(
   // A dump such as that of `tcpdump -X` can be decrypted too.
   if (!captureForm(input.head) && (inputs.keyLogs.size === 0 || isRaw)) {
     // Only text is read in sections.
-    if (!input.text && file !== undefined) checkWholeSize(io.sizeOf?.(file) ?? 0)
+    if (!input.text) checkWholeSize((file === undefined || file === '-' ? io.sizeOfStdin?.() : io.sizeOf?.(file)) ?? 0)
     return {
       sections: findFramesInFile(input, { ...options, explainsErrors: true }, SECTION_LENGTH),
       isCapture: false,

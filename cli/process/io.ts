@@ -57,6 +57,8 @@ export interface Io {
   readonly realPath?: (name: string) => string
   /** The current size of a regular file, in bytes. */
   readonly sizeOf?: (name: string) => number | undefined
+  /** The same for a file that is redirected to standard input. */
+  readonly sizeOfStdin?: () => number | undefined
   /** Writes to standard output; resolves when more can be written. */
   readonly write: (text: string | Uint8Array) => Promise<void>
   /** Writes a message for the user to standard error. */
@@ -140,6 +142,10 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
     sizeOf: (name) => {
       const stats = statReadable(name)
       return stats?.isFile() ? stats.size : undefined
+    },
+    sizeOfStdin: () => {
+      const stats = fstatSync(0)
+      return stats.isFile() ? stats.size : undefined
     },
     filesIn: (name) => {
       try {
