@@ -1,7 +1,7 @@
 /** Lists every message in Kafka's schemas. */
 import type { VersionRange } from '../schema/types.ts'
 import { getApi } from './apis.ts'
-import { MESSAGES } from './generated/facts.ts'
+import { listSchemaLines } from './message-schemas.ts'
 import { readHead } from './read-schema-line.ts'
 
 /** An entry of the list of messages. */
@@ -21,7 +21,7 @@ let infos: readonly MessageInfo[] | undefined
 
 /** All messages, by name. */
 export function listMessages(): readonly MessageInfo[] {
-  infos ??= MESSAGES.split('\n').map(infoOf)
+  infos ??= listSchemaLines().map(infoOf)
   return infos
 }
 
