@@ -66,7 +66,7 @@ it.each([
 
 it('marks a broken rule as a warning', async () => {
   await paste(logProduce(5), ERROR)
-  expect(findAll('.paste-items strong').map(textOf)).toEqual(['Warning: Acks must be -1, 0 or 1.'])
+  await waitFor(() => expect(findAll('.paste-items strong').map(textOf)).toEqual(['Warning: Acks must be -1, 0 or 1.']))
 })
 
 it('adds a short paste to a log with a long preamble', async () => {
