@@ -1,4 +1,4 @@
-/** The options with which `send` and `serve` reach a broker. All functions throw UsageError. */
+/** The options with which `send`, `serve` and `check` reach a broker. All functions throw UsageError. */
 import { flagOption, integerOption, textOption } from '../process/arguments.ts'
 import { type Arguments, UsageError } from '../process/command.ts'
 import type { Io } from '../process/io.ts'
@@ -14,27 +14,36 @@ import { decideTransport, findLoginRefusal } from './transport.ts'
 const DEFAULT_TIMEOUT = '30s'
 const MAX_TIMEOUT_MS = 3_600_000
 
-export const BROKER_OPTIONS = {
-  broker: { type: 'string', short: 'b' },
-  'bootstrap-server': { type: 'string' },
-  node: { type: 'string' },
+/** All but those that choose the broker. */
+export const ACCESS_OPTIONS = {
   'allow-writes': { type: 'boolean' },
   timeout: { type: 'string' },
   'command-config': { type: 'string' },
   ...TLS_OPTIONS,
 } as const
 
-export const BROKER_HELP = [
-  ['-b, --broker HOST:PORT', 'the broker to send requests to; --bootstrap-server is an alias'],
-  ['--node N', "send to this node of the broker's cluster instead"],
-  ['--allow-writes', 'also send requests that can change the cluster, and malformed ones'],
-  ['--timeout TIME', `how long to wait for a response, such as 5s or 500ms (default: ${DEFAULT_TIMEOUT})`],
+export const BROKER_OPTIONS = {
+  broker: { type: 'string', short: 'b' },
+  'bootstrap-server': { type: 'string' },
+  node: { type: 'string' },
+  ...ACCESS_OPTIONS,
+} as const
+
+export const SECURITY_HELP = [
   [
     '--command-config FILE',
     `TLS and SASL settings, as Kafka's or librdkafka's properties. Or set\nWIRESCOPE_SASL_USERNAME, WIRESCOPE_SASL_PASSWORD and WIRESCOPE_SASL_MECHANISM\n(${MECHANISMS.join(', ')})`,
   ],
   ['--tls', 'use TLS to the brokers, as SSL:// or SASL_SSL:// before the address does'],
   ...CERTIFICATE_HELP,
+] as const
+
+export const BROKER_HELP = [
+  ['-b, --broker HOST:PORT', 'the broker to send requests to; --bootstrap-server is an alias'],
+  ['--node N', "send to this node of the broker's cluster instead"],
+  ['--allow-writes', 'also send requests that can change the cluster, and malformed ones'],
+  ['--timeout TIME', `how long to wait for a response, such as 5s or 500ms (default: ${DEFAULT_TIMEOUT})`],
+  ...SECURITY_HELP,
 ] as const
 
 export const hasBrokerOptions = ({ values }: Arguments): boolean =>

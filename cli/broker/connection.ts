@@ -1,7 +1,7 @@
-/** One connection to a broker, with one request at a time. */
+/** One connection to a broker, with one request at a time, or as a stream of bytes. */
 import type { Socket } from 'node:net'
 import { API, apiName, decodeFrame, encodeFrame, formatSize, getApi, partOf, plainBytes } from '../../codec/index.ts'
-import type { BrokerAddress, SendFailure, StructValue, SupportedApi } from '../../codec/index.ts'
+import type { BrokerAddress, LinkListener, SendFailure, StructValue, SupportedApi } from '../../codec/index.ts'
 import { formatBrokerAddress, connectTo, type TlsOptions } from './broker-link.ts'
 import { describeSocketError } from './remarks.ts'
 import type { ConnectionWatcher, TapWatcher } from './connection-watcher.ts'
@@ -49,6 +49,7 @@ export class BrokerConnection {
   readonly #options: ConnectionOptions
   #pending: Pending | undefined
   #watcher: ConnectionWatcher | undefined
+  #listener: LinkListener | undefined
   #apis: readonly SupportedApi[] | undefined
   #correlationId = 0
   #receivedAt = 0
@@ -133,6 +134,17 @@ export class BrokerConnection {
     }
   }
 
+  /** From now on, the listener gets all that comes, and `write` takes the place of `exchange`. */
+  stream(listener: LinkListener): void {
+    this.#listener = listener
+  }
+
+  write(bytes: Uint8Array): void {
+    if (this.#socket.destroyed) return
+    this.#socket.write(bytes)
+    this.#watcher?.bytes(false, bytes)
+  }
+
   async listApis(signal: AbortSignal): Promise<readonly SupportedApi[]> {
     // Every broker that has ApiVersions understands v0.
     return (this.#apis ??= (await this.#callAt<{ apiKeys: SupportedApi[] }>(API.ApiVersions, 0, {}, signal)).apiKeys)
@@ -165,6 +177,7 @@ export class BrokerConnection {
   #receive(chunk: Buffer): void {
     this.#receivedAt = performance.now()
     this.#watcher?.bytes(true, chunk, this.#receivedAt)
+    if (this.#listener) return this.#listener.onBytes(plainBytes(chunk))
     const pending = this.#pending
     // Unrequested bytes would pass for the next response.
     if (!pending) return this.close()
@@ -204,5 +217,6 @@ export class BrokerConnection {
   #fail(outcome: SendFailure, message: string): void {
     this.#pending?.reject(new SendError(outcome, message))
     this.close()
+    this.#listener?.onClose(outcome === 'unreachable' ? message : undefined)
   }
 }

@@ -1,4 +1,5 @@
-/** Sends a user's bytes once and says what came of it. The page and `wirescope send` have no other way to a broker. */
+/** Sends a user's bytes once and says what came of it. The page, `send` and `check` have no other way to a broker. */
+import { setTimeout as sleep } from 'node:timers/promises'
 import {
   API,
   apiName,
@@ -18,7 +19,7 @@ import {
   summarizeResults,
   warnOfRetry,
 } from '../../codec/index.ts'
-import type { Layout, SendResult } from '../../codec/index.ts'
+import type { BrokerLink, Layout, LinkListener, SendResult } from '../../codec/index.ts'
 import type { TapWatcher } from './connection-watcher.ts'
 import { ClusterClient, type ClusterOptions } from './cluster-client.ts'
 import { type BrokerConnection, type Received, SendError } from './connection.ts'
@@ -33,6 +34,8 @@ export interface SenderOptions extends ClusterOptions {
 
 const TOKEN_SPEC = { format: 'reading:sasl-frame' } as const
 const DEFAULT_SILENCE_MS = 500
+/** Between the pieces of a request, so that each arrives alone. */
+const PIECE_PAUSE_MS = 60
 /** Kafka's default `retention.ms`. */
 const DEFAULT_RETENTION_MS = 7 * 24 * 3_600_000
 
@@ -98,6 +101,24 @@ export class Sender {
       outcome: 'sent',
       message: `Sent to ${connection.address}. With acks=0 there is no response, so nothing confirms the write.`,
     }
+  }
+
+  /** A new connection to the given broker, whose responses the caller reads. Rejects with SendError, as a refused `send` does. */
+  async openLink(listener: LinkListener, signal: AbortSignal): Promise<BrokerLink> {
+    const connection = await this.#acquire(undefined, signal)
+    connection.stream(listener)
+    const send: BrokerLink['send'] = async (requests, cuts = []) => {
+      for (const request of requests) {
+        const refusal = findSendRefusal(request, this.options.allowsWrites)
+        if (refusal !== undefined) throw new SendError('refused', refusal)
+      }
+      const bytes = Buffer.concat(requests)
+      for (const [i, start] of [0, ...cuts].entries()) {
+        if (i > 0) await sleep(PIECE_PAUSE_MS)
+        connection.write(bytes.subarray(start, cuts[i]))
+      }
+    }
+    return { send, close: () => connection.close() }
   }
 
   close(): void {

@@ -1,12 +1,5 @@
 /** `wirescope tap`: forwards between clients and brokers, and shows every frame in the terminal and in a page. */
-import {
-  type ConversationWriter,
-  FactReader,
-  formatQuantity,
-  loadCodecs,
-  topicIndexOf,
-  toRecordFrame,
-} from '../../codec/index.ts'
+import { type ConversationWriter, FactReader, loadCodecs, topicIndexOf, toRecordFrame } from '../../codec/index.ts'
 import { SECRETS_ADVICE } from '../process/secrets-advice.ts'
 import { flagOption, sizeOption, textOption } from '../process/arguments.ts'
 import { type Arguments, type Command, EXIT, UsageError } from '../process/command.ts'
@@ -17,10 +10,10 @@ import { inputOptions } from '../input/input-options.ts'
 import { readTopicNames } from '../input/topic-names.ts'
 import { FILTER_HELP, openWriter, WRITER_HELP, WRITER_OPTIONS } from '../listing/writer-options.ts'
 import { columns } from '../process/columns.ts'
-import type { Io, OutputFile } from '../process/io.ts'
+import type { Io } from '../process/io.ts'
 import { openSchemas } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
-import { captureStream, describeLostFrames } from '../tap/capture-stream.ts'
+import { describeLostFrames, recordCapture } from '../tap/capture-stream.ts'
 import { openExample } from '../tap/example.ts'
 import { formatBrokerAddress } from '../broker/broker-link.ts'
 import { startTap } from '../tap/forward/tap.ts'
@@ -112,7 +105,7 @@ async function tap(args: Arguments, io: Io): Promise<number> {
       supply.routes,
     )
     // Last, because it empties the file: a tap that cannot start leaves it as it was.
-    if (name !== undefined) recorded = record(buffer, await io.create(name), io)
+    if (name !== undefined) recorded = recordCapture(buffer, await io.create(name), io)
     void example?.play(forwarding.address, ending.signal).then(
       () => io.note('The example has ended. The page keeps its frames; Ctrl+C stops the tap.'),
       () => undefined,
@@ -156,22 +149,4 @@ async function print(buffer: FrameBuffer, writer: ConversationWriter, supply: Sc
   noteCoverage(io, undefined, writer.caveats, supply.caveats, { 'late-close': lateCloses, 'pending-limit': expired })
   // The conversation has said so when it masked the first record.
   for (const note of writer.listNotes(supply.advice)) if (!note.endsWith(SECRETS_ADVICE)) io.note(note)
-}
-
-/** Writes what the tap sees into a file, until it ends. A full disk ends only the file. True if the file has it all. */
-async function record(buffer: FrameBuffer, file: OutputFile, io: Io): Promise<boolean> {
-  let lost = 0
-  const onLost = (count: number): void => void (lost += count)
-  try {
-    try {
-      for await (const bytes of captureStream(buffer, { onLost })) await file.write(bytes)
-    } finally {
-      await file.close()
-    }
-  } catch (error) {
-    io.note(`The capture is truncated, because writing failed: ${(error as Error).message}`)
-    return false
-  }
-  if (lost > 0) io.note(`The capture lacks ${formatQuantity(lost, 'frame')}: writing was too slow. Raise --keep.`)
-  return lost === 0
 }

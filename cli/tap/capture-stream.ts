@@ -1,5 +1,6 @@
 /** Streams the tap's buffered and future frames as an endless pcapng capture. */
-import { ConversationWriter } from '../../codec/index.ts'
+import { ConversationWriter, formatQuantity } from '../../codec/index.ts'
+import type { Io, OutputFile } from '../process/io.ts'
 import { type BufferEntry, type FrameBuffer, readBuffer } from './frame-buffer.ts'
 
 /** Without traffic, the stream says this often that the tap is running. In a long silence, it says so ever more rarely. */
@@ -63,3 +64,21 @@ export const describeLostFrames = (count: number): string =>
   count === 1
     ? '1 frame is missing here: the output could not keep up with the traffic.'
     : `${String(count)} frames are missing here: the output could not keep up with the traffic.`
+
+/** Writes the buffer into a file, until it ends. A full disk ends only the file. True if the file has it all. */
+export async function recordCapture(buffer: FrameBuffer, file: OutputFile, io: Io): Promise<boolean> {
+  let lost = 0
+  const onLost = (count: number): void => void (lost += count)
+  try {
+    try {
+      for await (const bytes of captureStream(buffer, { onLost })) await file.write(bytes)
+    } finally {
+      await file.close()
+    }
+  } catch (error) {
+    io.note(`The capture is truncated, because writing failed: ${(error as Error).message}`)
+    return false
+  }
+  if (lost > 0) io.note(`The capture lacks ${formatQuantity(lost, 'frame')}: writing was too slow. Raise --keep.`)
+  return lost === 0
+}

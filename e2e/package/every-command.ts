@@ -54,10 +54,18 @@ export function testEveryCommand(cli: string): void {
     expect(out, notes).toContain('UNSUPPORTED_VERSION')
   })
 
+  it('check reports a peer that closes', async () => {
+    const peer = createServer((socket) => socket.once('data', () => socket.end()))
+    onTestFinished(() => void peer.close())
+    await once(peer.listen(0, '127.0.0.1'), 'listening')
+    const { status, out, notes } = await run(`check 127.0.0.1:${(peer.address() as AddressInfo).port}`)
+    expect([status, out], notes).toEqual([1, expect.stringContaining('FAILED frame')])
+  })
+
   it('these are all the commands of the help', async () => {
     const listed = /Commands:\n([^]*?)\n\n/.exec((await run('--help')).out)![1]!.split('\n')
     const nameIn = (line: string) => line.trim().split(' ')[0]!
-    const tested = [...PRINTING.map(({ line }) => line), ...SERVING, 'send']
+    const tested = [...PRINTING.map(({ line }) => line), ...SERVING, 'send', 'check']
     expect(tested.map(nameIn).sort()).toEqual(listed.map(nameIn).sort())
   })
 }

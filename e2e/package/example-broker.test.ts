@@ -7,13 +7,19 @@ import { expect, it, onTestFinished } from 'vitest'
 import { BATCH_BYTES } from '../../app/pages/exercises/batch.ts'
 import { findResponseMistake, readResponse } from '../../app/pages/exercises/check-response.ts'
 import { sentBytes, STAGES } from '../../app/pages/exercises/stages.ts'
+import { runWith } from '../../cli/testing/fake-io.ts'
 import { API, encodeFrame, encodeRecords, hexEncode } from '../../codec/index.ts'
+
+/** Resolves to the port. */
+async function listen() {
+  const broker = spawn(process.execPath, ['examples/broker.mjs', '0'])
+  onTestFinished(() => void broker.kill())
+  return Number(/127\.0\.0\.1:(\d+)/.exec(String(await once(broker.stdout, 'data')))![1])
+}
 
 /** Returns a function that sends frames on a new connection, and resolves to all that comes back, in hex. */
 async function startBroker() {
-  const broker = spawn(process.execPath, ['examples/broker.mjs', '0'])
-  onTestFinished(() => void broker.kill())
-  const port = Number(/127\.0\.0\.1:(\d+)/.exec(String(await once(broker.stdout, 'data')))![1])
+  const port = await listen()
   return async (...frames: Uint8Array[]) =>
     hexEncode(await buffer(connect(port, '127.0.0.1').end(Buffer.concat(frames))))
 }
@@ -57,4 +63,11 @@ it('closes only the connection that sends what it cannot handle', async () => {
   const heartbeat = encodeFrame({ side: 'request', apiKey: API.Heartbeat, version: 0, body: {} })
   for (const bytes of [Buffer.from('GET / HTTP/1.1'), Buffer.alloc(4), heartbeat]) expect(await send(bytes)).toBe('')
   expect(await send(requestOf('metadata'))).not.toBe('')
+})
+
+it('passes `wirescope check`, with three warnings', async () => {
+  const args = ['check', `127.0.0.1:${await listen()}`, '--topic', 'orders', '--allow-writes', '--timeout', '600']
+  const { status, out } = await runWith(args, '', { stopped: () => new Promise(() => undefined) })
+  expect(status, out).toBe(0)
+  expect(out.match(/(?<=^WARNING )[\w-]+/gm)).toEqual(['timestamp', 'retry', 'corrupt'])
 })

@@ -148,6 +148,7 @@ export const CLI_LAYERS = [
   'listing',
   'decoding',
   'encoding',
+  'check',
   'commands',
   'help.ts',
   'run.ts',

@@ -92,14 +92,19 @@ function hasMasks(layout: Layout): boolean {
   return [layout, diagnose(bytes).layout].some((read) => isMasked(read) || secretsIn(read).some(hasRun))
 }
 
+/** A broker refuses a version of ApiVersions that it does not know, and does nothing else (KIP-511). */
+const isVersionQuery = ({ subject }: Layout, code: string): boolean =>
+  subject.apiKey === API.ApiVersions && (code === 'newer-version' || code === 'unknown-version')
+
 function explainWrite(layout: Layout): string | undefined {
   // Warnings count too: a broker can read a duplicate tag or a newer version differently.
-  const problem = layout.problems.find(({ code }) => code !== 'explicit-default')
+  const problem = layout.problems.find(({ code }) => code !== 'explicit-default' && !isVersionQuery(layout, code))
   if (problem)
     return `The bytes do not decode as exactly one valid request, so they need --allow-writes. ${diagnoseRequest(layout) ?? withShortPaths(formatProblem(problem), layout)}`
   const { apiKey = -1 } = layout.subject
   if (!READ_ONLY_APIS.includes(apiName(apiKey)))
     return `${apiName(apiKey)} is not a read-only API, so it needs --allow-writes.`
+  if (apiKey === API.ApiVersions) return undefined
   const { topics, allowAutoTopicCreation = true, replicaId, replicaState } = partOf(layout, 'body') as CheckedFields
   if (apiKey === API.Metadata && allowAutoTopicCreation && topics?.some(({ name }) => name !== null))
     return 'This Metadata request could create a topic, so it needs --allow-writes. Or set AllowAutoTopicCreation (v4+) to false.'

@@ -1,0 +1,243 @@
+import { beforeAll, describe, expect, it } from 'vitest'
+import { checkBroker } from './check-broker.ts'
+import { BROKER_CHECKS } from './table/checks.ts'
+import type { CheckOptions, CheckReport } from './types.ts'
+import { utf8Encode } from '../../bytes/utf8.ts'
+import { encodeRecords, loadCodecs } from '../../index.ts'
+import { MemoryBroker } from '../../testdata/memory-broker.ts'
+
+beforeAll(loadCodecs)
+
+type Tamper = ConstructorParameters<typeof MemoryBroker>[2]
+let runs = 0
+
+const brokerWith = (trait?: string | Tamper) =>
+  new MemoryBroker(
+    new Set(typeof trait === 'string' ? [trait] : []),
+    true,
+    typeof trait === 'function' ? trait : undefined,
+  )
+
+function check(broker: MemoryBroker, options: Partial<CheckOptions> = {}) {
+  const all = {
+    host: '127.0.0.1',
+    port: 9092,
+    topic: 'orders',
+    allowsWrites: true,
+    timeoutMs: 10_000,
+    skipped: [],
+    ...options,
+  }
+  broker.allowsWrites = all.allowsWrites
+  return checkBroker({ ...all, runId: `run${runs++}` }, broker.host)
+}
+
+const deviations = ({ results }: CheckReport) =>
+  results.filter((one) => one.status === 'failed' || one.status === 'warning')
+const skips = ({ results }: CheckReport) =>
+  Object.fromEntries(results.flatMap((one) => (one.status === 'skipped' ? [[one.id, one.reason]] : [])))
+const SECRET = 'card-4111-of-another-team'
+const foreignBatch = (count = 1, more = {}) =>
+  encodeRecords([
+    {
+      baseTimestamp: 1_700_000_000_000n,
+      ...more,
+      records: Array.from({ length: count }, () => ({ key: null, value: utf8Encode(SECRET) })),
+    },
+  ])
+
+const inApi =
+  (name: string, change: (bytes: Buffer, version: number) => Buffer): Tamper =>
+  (bytes, api, version) =>
+    api === name ? change(bytes, version) : bytes
+function withSize(bytes: Buffer, excess = 0) {
+  bytes.writeInt32BE(bytes.length - 4 + excess)
+  return bytes
+}
+const withoutTail = (bytes: Buffer, count: number) => withSize(bytes.subarray(0, -count))
+
+/** The check that tells it, its status, the mistake, and words of its report. */
+const MISTAKES: [string, 'failed' | 'warning', string | Tamper, string][] = [
+  ['frame', 'failed', (bytes) => withSize(bytes, 4), 'counts itself'],
+  ['frame', 'failed', (bytes) => withSize(bytes, -4), 'leaves out the correlation id'],
+  ['frame', 'failed', (bytes) => bytes.subarray(4), 'size is missing'],
+  ['frame', 'failed', (bytes) => (bytes.subarray(0, 4).reverse(), bytes), 'size is little-endian'],
+  ['frame', 'failed', (bytes) => (bytes.subarray(4, 8).reverse(), bytes), 'id is little-endian'],
+  ['frame', 'failed', (bytes) => bytes.fill(0, 4, 7), 'Copy all four bytes'],
+  ['api-versions', 'failed', 'lacks-itself', 'lacks ApiVersions'],
+  ['api-versions', 'failed', inApi('ApiVersions', (bytes) => withoutTail(bytes, 1)), 'malformed'],
+  ['same-connection', 'failed', 'one-request', 'Read in a loop'],
+  ['split', 'failed', 'one-read', 'part of a frame'],
+  ['joined', 'failed', 'drops-rest', 'several frames'],
+  ['connections', 'failed', 'one-client', 'second connection'],
+  ['topic', 'failed', 'unlisted-leader', 'not among the brokers'],
+  ['topic', 'failed', inApi('Metadata', (bytes) => withSize(bytes, 4)), 'counts itself'],
+  ['metadata', 'failed', 'null-is-none', 'null array asks for all'],
+  ['address', 'failed', 'wrong-port', 'localhost:9093'],
+  ['client-id', 'failed', 'null-client-id', 'is null'],
+  ['unknown-topic', 'failed', 'any-topic', 'does not exist'],
+  ['describe', 'failed', 'no-topic-id', 'no id'],
+  ['produce', 'failed', 'plain-crc', 'CRC-32C'],
+  ['produce', 'failed', inApi('Produce', (bytes) => withoutTail(bytes, 4)), 'ThrottleTimeMs'],
+  ['offsets', 'failed', 'counts-batches', 'by one for each batch'],
+  ['fetch', 'failed', 'keeps-base-offset', 'baseOffset'],
+  ['fetch', 'failed', 'low-watermark', 'offset of the last record'],
+  ['fetch', 'failed', 'no-stable-offset', 'never set'],
+  ['fetch', 'failed', 'ignores-offset', 'FetchOffset is ignored'],
+  ['mid-batch', 'failed', 'from-base', 'contains the fetch offset'],
+  ['list-offsets', 'failed', 'swaps-ends', 'swapped'],
+  ['list-offsets', 'failed', 'crashes', 'closed without a response to ListOffsets'],
+  ['log-end', 'failed', 'end-is-out', 'is in range'],
+  ['out-of-range', 'failed', 'any-offset', 'never resets'],
+  ['null-key', 'failed', 'null-key-fails', 'UNKNOWN_SERVER_ERROR'],
+  ['large', 'failed', 'small-buffer', 'larger than a buffer'],
+  ['compressed', 'failed', 'compressed-is-one', 'HighWatermark'],
+  ['max-bytes', 'failed', 'strict-limit', 'KIP-74'],
+  ['max-bytes', 'warning', 'no-limit', 'PartitionMaxBytes is ignored'],
+  ['timestamp', 'warning', 'batch-time', 'start of the batch'],
+  ['partitions', 'failed', 'one-log', 'share one log'],
+  ['unknown-partition', 'failed', 'any-partition', 'does not list it'],
+  ['order', 'failed', 'overtakes', 'out of order'],
+  ['long-poll', 'warning', 'never-waits', 'busy loop'],
+  ['long-poll', 'warning', 'never-wakes', 'does not wake'],
+  ['acks-0', 'failed', 'answers-acks-0', 'must get none'],
+  ['acks-0', 'failed', 'drops-acks-0', 'not stored'],
+  ['producer-id', 'failed', 'no-producer-id', 'ProducerId is -1'],
+  ['retry', 'warning', 'stores-retry', 'duplicate'],
+  ['coordinator', 'failed', 'coordinator-port', 'localhost:9093'],
+  ['commit', 'failed', 'forgets-commit', 'not stored'],
+  ['unsupported-version', 'failed', 'any-version', 'not checked'],
+  [
+    'versions',
+    'failed',
+    inApi('Metadata', (bytes, version) => (version === 5 ? withoutTail(bytes, 4) : bytes)),
+    'Metadata v5',
+  ],
+  ['clients', 'failed', 'only-new', 'Metadata v4 or older'],
+  ['corrupt', 'warning', 'any-crc', 'not verified'],
+]
+
+describe('one mistake gives one report', () => {
+  it.each(MISTAKES)('%s: %s (%#)', async (id, status, mistake, words) => {
+    const found = deviations(await check(brokerWith(mistake)))
+    expect(found.map((one) => `${one.id} ${one.status}`)).toEqual([`${id} ${status}`])
+    expect(JSON.stringify({ ...found[0], exchange: undefined })).toContain(words)
+  })
+
+  it('there is a mistake for each check', () =>
+    expect(new Set(MISTAKES.map(([id]) => id))).toEqual(new Set(BROKER_CHECKS.map(({ id }) => id))))
+
+  it('what depends on a failure is skipped with that reason', async () =>
+    expect(skips(await check(brokerWith('counts-batches')))).toMatchObject({
+      fetch: 'offsets failed',
+      large: 'offsets failed',
+    }))
+})
+
+describe('a sound broker', () => {
+  it.each([0, 1, 3, 500])('passes twice in a row, on a topic with %i batches', async (count) => {
+    const broker = brokerWith()
+    const batch = await foreignBatch(2, { baseTimestamp: 1_900_000_000_000n })
+    for (let i = 0; i < count; i++) broker.logs.append(broker.logs.partitions[0]!, batch)
+    for (const report of [await check(broker), await check(broker)]) {
+      expect(report.results.filter(({ status }) => status !== 'passed')).toEqual([])
+      expect(report.shortfall).toBeUndefined()
+    }
+  })
+
+  it.each([
+    ['compacted', 'null-key', 'compacted topic'],
+    ['size-limit', 'large', 'size limit'],
+    ['no-coordinator', 'coordinator', 'no coordinator is available'],
+    ['denies-group', 'coordinator', 'permission denied'],
+  ])('with the setting %s skips %s, and succeeds', async (trait, id, words) => {
+    const report = await check(brokerWith(trait))
+    expect([deviations(report), report.shortfall]).toEqual([[], undefined])
+    expect(skips(report)[id]).toContain(words)
+  })
+
+  it.each([true, false])('is not blamed for another writer (writes: %s)', async (allowsWrites) => {
+    const broker = brokerWith()
+    broker.logs.foreignBatch = await foreignBatch()
+    const report = await check(broker, { allowsWrites })
+    expect([deviations(report), report.shortfall, report.owner]).toEqual([[], undefined, 'others'])
+    expect(Object.values(skips(report)).join()).toContain('another producer writes')
+  })
+
+  it('is not blamed for a transaction that is open', async () => {
+    const broker = brokerWith('no-stable-offset')
+    const open = await foreignBatch(1, { attributes: 0x10, producerId: 7n, producerEpoch: 0, baseSequence: 0 })
+    for (const log of broker.logs.partitions) broker.logs.append(log, open)
+    expect(deviations(await check(broker))).toEqual([])
+  })
+
+  it.each([
+    ['denies-topic', {}, 'could not be written: permission denied'],
+    ['denies-write', {}, 'could not be written: permission denied'],
+    ['denies-read', {}, 'could not be read: permission denied'],
+    ['denies-read', { allowsWrites: false }, 'could not be read: permission denied'],
+    ['other-leader', {}, 'the leader of partition 0 is localhost:9094'],
+    ['needs-login', {}, 'needs a login'],
+    [undefined, { topic: 'other', allowsWrites: false }, 'has no topic "other"'],
+    [undefined, { topic: 'other' }, 'does not create it'],
+  ])('with %s and %o is not blamed, but the run does not succeed', async (trait, options, words) => {
+    const report = await check(brokerWith(trait), options)
+    expect(deviations(report)).toEqual([])
+    expect(report.shortfall).toContain(words)
+  })
+
+  it('succeeds if the user skips reading', async () => {
+    const report = await check(brokerWith(), { skipped: ['fetch'] })
+    expect([report.shortfall, skips(report).large]).toEqual([undefined, '--skip'])
+  })
+})
+
+describe('safety', () => {
+  it.each([undefined, 'orders'])(
+    'without writes and with the topic %s, nothing is written or created',
+    async (topic) => {
+      const broker = brokerWith()
+      const report = await check(broker, { topic, allowsWrites: false })
+      expect([deviations(report), report.shortfall]).toEqual([[], undefined])
+      expect(
+        broker.asked.difference(
+          new Set(['ApiVersions', 'Metadata', 'DescribeTopicPartitions', 'ListOffsets', 'Fetch']),
+        ),
+      ).toEqual(new Set())
+    },
+  )
+
+  const LEAKS: [string, string | Tamper][] = [
+    ['ignores the offset', 'ignores-offset'],
+    ['writes a wrong size', inApi('Fetch', (bytes) => withSize(bytes, 4))],
+    [
+      'leaves out a field',
+      inApi('Fetch', (bytes) => withSize(Buffer.concat([bytes.subarray(0, 8), bytes.subarray(12)]))),
+    ],
+    ['cuts its response', inApi('Fetch', (bytes) => withoutTail(bytes, 9))],
+  ]
+  it.each(LEAKS)('the report has no record of others if the broker %s', async (_, mistake) => {
+    const broker = brokerWith(mistake)
+    const batch = await foreignBatch()
+    Object.defineProperty(broker.logs, 'foreignBatch', { get: () => (broker.asked.has('Fetch') ? batch : undefined) })
+    const report = await check(broker)
+    expect(deviations(report).map(({ id }) => id)).toContain('fetch')
+    const text = JSON.stringify(report, (_key, value: unknown) =>
+      value instanceof Uint8Array ? Buffer.from(value).toString() : value,
+    )
+    expect(text).not.toContain(SECRET.slice(0, 9))
+    expect(report.owner).not.toBe('own')
+  })
+
+  it.each(LEAKS.slice(0, 3))('its own records are shown if the broker %s', async (_, mistake) =>
+    expect(deviations(await check(brokerWith(mistake)))[0]).toMatchObject({ exchange: { owner: 'own' } }),
+  )
+
+  it('a cancelled run keeps what is known', async () => {
+    const broker = brokerWith()
+    Object.assign(broker.host, { isCancelled: () => broker.asked.has('Fetch') })
+    const report = await check(broker)
+    expect(report.results.find(({ id }) => id === 'offsets')!.status).toBe('passed')
+    expect([skips(report).corrupt, report.shortfall]).toEqual(['interrupted', 'The check was interrupted.'])
+  })
+})

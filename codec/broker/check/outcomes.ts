@@ -1,0 +1,119 @@
+/** The ways in which a check ends early, and the expectations of a single field that throw them. */
+import { errorName } from '../../analysis/facts/frame-facts.ts'
+import { ERROR } from '../../catalog/api-keys.ts'
+import type { Field } from '../../rules/field.ts'
+import { exists, show } from '../../rules/response/breach.ts'
+import type { Exchange, Place } from './types.ts'
+
+export interface FaultDetails {
+  readonly at?: Field | Place | undefined
+  readonly cause?: string | undefined
+  /** Set if no client breaks. */
+  readonly isMild?: boolean | undefined
+  /** Faults with the same key are one mistake, which is told once. */
+  readonly key?: string | undefined
+  /** By default, the exchange of the field, or else the last one. */
+  readonly exchange?: Exchange | undefined
+  readonly silence?: 'closed' | 'timeout' | 'unreachable' | undefined
+}
+
+/** The broker's mistake. The message says what came. */
+export class Fault extends Error {
+  constructor(
+    came: string,
+    readonly details: FaultDetails = {},
+  ) {
+    super(came)
+  }
+
+  with(details: FaultDetails): Fault {
+    return new Fault(this.message, { ...this.details, ...details })
+  }
+}
+
+/** This check cannot judge. The message is the reason, as a phrase. */
+export class Skip extends Error {}
+
+/** No further check can judge. */
+export class Halt extends Skip {}
+
+export function fail(came: string, details?: FaultDetails): never {
+  throw new Fault(came, details)
+}
+
+export function skip(reason: string): never {
+  throw new Skip(reason)
+}
+
+/** For a request that differs from a passed one in one respect, which `cause` names. */
+export const blame =
+  (cause: string) =>
+  (error: unknown): never => {
+    throw error instanceof Fault ? error.with({ cause }) : error
+  }
+
+/** Wrong values, each with the mistake that gives it. The first that fits is told. */
+export type Causes = readonly (readonly [wrong: number | undefined, cause: string])[]
+
+const findCause = (causes: Causes, value: number): string | undefined => causes.find(([wrong]) => wrong === value)?.[1]
+
+/** Holds if this version lacks the field. */
+export function expectNumber(field: Field, wanted: number, causes: Causes = []): void {
+  if (!exists(field) || field.number === wanted) return
+  fail(`${field.name} is ${show(field)}, but should be ${wanted}.`, {
+    at: field,
+    cause: findCause(causes, field.number),
+  })
+}
+
+/** Errors with which a sound broker enforces its settings. */
+const OBSTACLES: Readonly<Record<string, string>> = {
+  TOPIC_AUTHORIZATION_FAILED: 'permission denied',
+  GROUP_AUTHORIZATION_FAILED: 'permission denied',
+  CLUSTER_AUTHORIZATION_FAILED: 'permission denied',
+  TRANSACTIONAL_ID_AUTHORIZATION_FAILED: 'permission denied',
+  MESSAGE_TOO_LARGE: 'the batch exceeds the size limit of the topic, max.message.bytes',
+  RECORD_LIST_TOO_LARGE: 'the batch exceeds the size limit of a segment, segment.bytes',
+  NOT_ENOUGH_REPLICAS: 'the topic has too few in-sync replicas',
+  NOT_ENOUGH_REPLICAS_AFTER_APPEND: 'the topic has too few in-sync replicas',
+  INVALID_TIMESTAMP: 'the topic refuses the time of this machine',
+  INVALID_TOPIC_EXCEPTION: 'the broker refuses this topic',
+  INVALID_REPLICATION_FACTOR: 'the cluster has too few brokers to create the topic',
+  POLICY_VIOLATION: 'a policy of the broker forbids it',
+  THROTTLING_QUOTA_EXCEEDED: 'a quota is exceeded',
+}
+
+const showError = (code: number): string => (code === 0 ? '0 (no error)' : `${code} (${errorName(code)})`)
+
+function expectCode(struct: Field, wanted: number, causes: Causes): void {
+  const field = struct.get('ErrorCode')
+  if (!exists(field) || field.number === wanted) return
+  const name = errorName(field.number)
+  if (name in OBSTACLES) skip(`${OBSTACLES[name]!}: ${name}`)
+  fail(`ErrorCode is ${showError(field.number)}, but should be ${showError(wanted)}.`, {
+    at: field,
+    cause: findCause(causes, field.number),
+    // Another error than Kafka's still tells the client that something is wrong.
+    isMild: wanted !== 0 && field.number !== 0,
+  })
+}
+
+export const expectOk = (struct: Field, causes: Causes = []): void => expectCode(struct, 0, causes)
+
+/** `ifNone` is the cause if there is no error at all. */
+export const expectError = (struct: Field, name: keyof typeof ERROR, ifNone: string): void =>
+  expectCode(struct, ERROR[name], [[0, ifNone]])
+
+export const findElement = (array: Field, key: string, value: unknown): Field | undefined =>
+  array.elements.find((element) => element.get(key).value === value)
+
+/** The result for a partition, in a response about one topic. */
+export function findPartition(topics: Field, index: number): Field {
+  const results = topics.elements.flatMap((topic) => [
+    ...topic.get('Partitions').elements,
+    ...topic.get('PartitionResponses').elements,
+  ])
+  const isWanted = (result: Field): boolean =>
+    [result.get('PartitionIndex'), result.get('Index')].some(({ number }) => number === index)
+  return results.find(isWanted) ?? fail(`Partition ${index} is missing from the response.`, { at: topics })
+}

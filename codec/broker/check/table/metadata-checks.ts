@@ -1,0 +1,233 @@
+/** What the broker says of its topics and of itself. */
+import { ZERO_UUID } from '../../../bytes/uuid.ts'
+import { quotedText, visibleText } from '../../../bytes/visible-text.ts'
+import { ERROR } from '../../../catalog/api-keys.ts'
+import type { Field } from '../../../rules/field.ts'
+import { exists } from '../../../rules/response/breach.ts'
+import { blame, expectError, expectOk, fail, findElement, skip } from '../outcomes.ts'
+import type { Body } from '../requests.ts'
+import { NOT_CREATED, type Session } from '../session.ts'
+import { LATEST } from '../topic-client.ts'
+import type { Check, Probe } from './check.ts'
+
+/** Before it, a request that names a topic can create it. */
+const FIRST_HARMLESS_VERSION = 4
+/** So many partitions are asked whether this broker leads them. */
+const MAX_ASKED = 100
+/** With LISTENER_NOT_FOUND, the leader lacks the listener that was reached. */
+const LISTENER_NOT_FOUND = 72
+const NO_LEADER: readonly number[] = [ERROR.LEADER_NOT_AVAILABLE, LISTENER_NOT_FOUND]
+/** Longer than 127 bytes, so that its compact length takes two. */
+const LONG_NAME = 200
+
+/** Asks for these topics, or for all where the version could create them. */
+function metadataBody(version: number, names?: readonly string[]): Body {
+  const all = version === 0 ? [] : null
+  const isHarmless = version >= FIRST_HARMLESS_VERSION || names?.length === 0
+  return { topics: names && isHarmless ? names.map((name) => ({ name })) : all, allowAutoTopicCreation: false }
+}
+
+export const askMetadata = (
+  session: Session,
+  names?: readonly string[],
+  version = session.versionOf('Metadata'),
+): Promise<Field> => session.call('Metadata', metadataBody(version, names), { version, repeatOn: [] })
+
+const findTopic = (reply: Field, name: string): Field | undefined => findElement(reply.get('Topics'), 'Name', name)
+
+const expectListed = (reply: Field, name: string): Field =>
+  findTopic(reply, name) ??
+  fail(`The topic ${quotedText(name)} is missing from the response.`, { at: reply.get('Topics') })
+
+const isLoopback = (host: unknown): boolean => /^(?:localhost|127\.[\d.]+|::1)$/i.test(String(host))
+
+export const addressOf = (node: Field): string =>
+  visibleText(`${node.get('Host').value as string}:${node.get('Port').number}`)
+
+/** Whether a node has the address that the user gave. */
+export function isReachedNode({ options: { host, port } }: Session, node: Field): boolean {
+  const own = node.get('Host').value as string
+  const isSameHost = own.toLowerCase() === host.toLowerCase() || (isLoopback(own) && isLoopback(host))
+  return isSameHost && node.get('Port').number === port
+}
+
+/** Creates the topic if the run writes, and the broker does that on demand. Some courses have no Metadata. */
+async function describeTopic({ session, topic }: Probe): Promise<Field> {
+  const { name } = topic
+  if (!session.apis.has('Metadata') && session.apis.has('DescribeTopicPartitions'))
+    return session.call('DescribeTopicPartitions', { topics: [{ name }] })
+  const ask = (allowAutoTopicCreation: boolean, repeatOn?: readonly number[]): Promise<Field> =>
+    session.call('Metadata', { topics: [{ name }], allowAutoTopicCreation }, { repeatOn })
+  const reply = await (session.versionOf('Metadata') >= FIRST_HARMLESS_VERSION ? ask(false) : askMetadata(session))
+  if (!session.options.allowsWrites || !isUnknown(findTopic(reply, name))) return reply
+  topic.isNew = true
+  return ask(true, NOT_CREATED)
+}
+
+const isUnknown = (topic: Field | undefined): boolean =>
+  !topic || topic.get('ErrorCode').number === ERROR.UNKNOWN_TOPIC_OR_PARTITION
+
+const indexOf = (partition: Field): number => partition.get('PartitionIndex').number
+
+/** Behind a forwarded port, no node has the given address. The broker then shows what it leads by refusing the rest. */
+async function listOwnPartitions(
+  { session, topic }: Probe,
+  nodes: readonly Field[],
+  all: readonly Field[],
+): Promise<number[]> {
+  const own = nodes.find((node) => isReachedNode(session, node))
+  if (nodes.length <= 1) return all.map(indexOf)
+  if (own) return all.filter((one) => one.get('LeaderId').number === own.get('NodeId').number).map(indexOf)
+  const reply = await topic.listOffsets(all.slice(0, MAX_ASKED).map(indexOf), LATEST, { repeatOn: [] })
+  const results = reply.get('Topics').elements.flatMap((one) => one.get('Partitions').elements)
+  return results.filter((one) => one.get('ErrorCode').number === 0).map(indexOf)
+}
+
+function expectSameId(session: Session, topic: Field): void {
+  const field = topic.get('TopicId')
+  if (exists(field) && session.topicId !== undefined && field.value !== session.topicId)
+    fail(`TopicId is ${field.value as string}, but was ${session.topicId} before.`, {
+      at: field,
+      cause: 'A topic keeps its id in all responses.',
+      key: 'topic-id',
+    })
+}
+
+export const METADATA_CHECKS: readonly Check[] = [
+  {
+    id: 'topic',
+    expected: 'Metadata describes the topic, with a leader for each partition.',
+    after: ['api-versions'],
+    needs: 'topic',
+    async run(probe) {
+      const { session, topic } = probe
+      const reply = await describeTopic(probe)
+      const described = findTopic(reply, topic.name)
+      if (!described || isUnknown(described))
+        skip(
+          `the broker has no topic ${quotedText(topic.name)}${session.options.allowsWrites ? ', and does not create it' : ''}`,
+        )
+      expectOk(described)
+      const partitions = described.get('Partitions').elements.toSorted((a, b) => indexOf(a) - indexOf(b))
+      for (const partition of partitions)
+        if (!NO_LEADER.includes(partition.get('ErrorCode').number)) expectOk(partition)
+      const led = partitions.filter((one) => one.get('ErrorCode').number === 0)
+      const broken = session.objections.find(({ details }) => details.isMild !== true)
+      if (broken) throw broken
+      if (led.length === 0) skip('no partition of the topic has a leader on this listener')
+      const id = described.get('TopicId').value
+      if (typeof id === 'string' && id !== ZERO_UUID) session.topicId = id
+      const nodes = reply.get('Brokers')
+      topic.partitionCount = partitions.length
+      topic.partitions = await listOwnPartitions(probe, nodes.elements, led)
+      if (topic.partitions.length > 0) return
+      const leader = findElement(nodes, 'NodeId', led[0]!.get('LeaderId').value)!
+      skip(
+        `this broker leads no partition of the topic; the leader of partition ${indexOf(led[0]!)} is ${addressOf(leader)}`,
+      )
+    },
+  },
+  {
+    id: 'metadata',
+    expected: 'Metadata for all topics lists them, with stable ids.',
+    after: ['api-versions'],
+    unless: ['topic'],
+    api: 'Metadata',
+    async run({ session, topic, passed }, version) {
+      const reply = await askMetadata(session, undefined, version)
+      expectOk(reply)
+      if (!passed.has('topic')) return
+      const listed = findTopic(reply, topic.name)
+      if (!listed)
+        fail(`The topic ${quotedText(topic.name)} is missing.`, {
+          at: reply.get('Topics'),
+          cause: `${reply.version === 0 ? 'In v0, an empty array' : 'A null array'} asks for all topics.`,
+        })
+      expectSameId(session, listed)
+    },
+  },
+  {
+    id: 'address',
+    expected: 'Metadata advertises the address at which the broker was reached.',
+    after: ['metadata'],
+    async run({ session }) {
+      const brokers = (await askMetadata(session, [])).get('Brokers')
+      const nodes = brokers.elements
+      if (nodes.length === 0) fail('Brokers is empty.', { at: brokers, cause: 'A broker lists itself.' })
+      if (nodes.some((node) => isReachedNode(session, node))) return
+      const { host, port } = session.options
+      const atPort = findElement(brokers, 'Port', port)
+      const node = atPort ?? nodes[0]!
+      if (nodes.length > 1) skip('no broker of the cluster advertises the given address, and no other is tried')
+      fail(`Metadata says ${addressOf(node)}, but the broker was reached at ${host}:${port}.`, {
+        at: node.get(atPort ? 'Host' : 'Port'),
+        cause: 'Clients connect to the advertised host and port.',
+        // Another name can lead to the same host.
+        isMild: atPort !== undefined,
+      })
+    },
+  },
+  {
+    id: 'client-id',
+    expected: 'The client id of a request can be null, empty, long or not ASCII.',
+    after: ['metadata'],
+    async run({ session, topic, passed, missingTopic }) {
+      const version = session.versionOf('Metadata')
+      const body = metadataBody(version, [passed.has('topic') ? topic.name : missingTopic])
+      const ask = async (clientId: string | null): Promise<void> => {
+        const channel = await session.open()
+        await session.ask(channel, session.build('Metadata', body, version, clientId)).finally(() => channel.close())
+      }
+      const differs = 'The request differs from one that passed only in its client id, which'
+      await ask('wirescope')
+      await ask(null).catch(blame(`${differs} is null: its length is -1.`))
+      await ask('').catch(blame(`${differs} is empty.`))
+      await ask('é'.repeat(150)).catch(blame(`${differs} has 300 bytes, in 150 characters.`))
+    },
+  },
+  {
+    id: 'unknown-topic',
+    expected: 'Metadata lists each unknown topic with UNKNOWN_TOPIC_OR_PARTITION, and does not create it.',
+    after: ['metadata'],
+    unless: ['client-id'],
+    async run({ session, missingTopic }) {
+      if (session.versionOf('Metadata') < FIRST_HARMLESS_VERSION) skip('before v4, Metadata can create the topic')
+      const long = missingTopic.padEnd(LONG_NAME, 'x')
+      const expectUnknown = async (names: readonly string[]): Promise<void> => {
+        const reply = await askMetadata(session, names)
+        const ifNone = 'The topic does not exist, and AllowAutoTopicCreation is false.'
+        for (const name of names) expectError(expectListed(reply, name), 'UNKNOWN_TOPIC_OR_PARTITION', ifNone)
+      }
+      await expectUnknown([missingTopic])
+      await expectUnknown([missingTopic, `${missingTopic}-2`]).catch(
+        blame('It differs from a passed request only in a second topic.'),
+      )
+      await expectUnknown([long]).catch(blame(`It differs from a passed request only in a name of ${LONG_NAME} bytes.`))
+    },
+  },
+  {
+    id: 'describe',
+    expected: 'DescribeTopicPartitions agrees with Metadata.',
+    after: ['topic'],
+    unless: ['unknown-topic'],
+    api: 'DescribeTopicPartitions',
+    async run({ session, topic, missingTopic }, version) {
+      const topics = [{ name: topic.name }, { name: missingTopic }]
+      const reply = await session.call('DescribeTopicPartitions', { topics }, { version, repeatOn: [] })
+      const isPaged = exists(reply.get('NextCursor').get('TopicName'))
+      if (isPaged && !findTopic(reply, topic.name)) skip('the topic is not on the first page')
+      const described = expectListed(reply, topic.name)
+      expectOk(described)
+      if (described.get('TopicId').value === ZERO_UUID) fail('The topic has no id.', { at: described.get('TopicId') })
+      expectSameId(session, described)
+      session.topicId ??= described.get('TopicId').value as string
+      if (isPaged) return
+      const partitions = described.get('Partitions')
+      if (partitions.elements.length !== topic.partitionCount)
+        fail(`The response has ${partitions.elements.length} partitions, and Metadata ${topic.partitionCount}.`, {
+          at: partitions,
+        })
+      expectError(expectListed(reply, missingTopic), 'UNKNOWN_TOPIC_OR_PARTITION', 'The topic does not exist.')
+    },
+  },
+]

@@ -1,0 +1,195 @@
+/** Writes to and reads from the topic, and compares each response with the known log. */
+import { ERROR } from '../../catalog/api-keys.ts'
+import type { Field } from '../../rules/field.ts'
+import { exists } from '../../rules/response/breach.ts'
+import { type BatchOptions, type FetchedBatch, type KnownLog, listFetched, type WrittenBatch } from './known-log.ts'
+import { type Causes, expectNumber, expectOk, findPartition, skip } from './outcomes.ts'
+import type { Body } from './requests.ts'
+import type { CallOptions, Session } from './session.ts'
+
+export type Append = readonly [partition: number, batch: WrittenBatch]
+export type Position = readonly [partition: number, offset: number]
+
+export interface FetchOptions extends CallOptions {
+  readonly maxWaitMs?: number
+  readonly partitionMaxBytes?: number
+  /** In place of the topic's own. */
+  readonly names?: Body
+  /** The cause if a record is missing. */
+  readonly ifSkipped?: string
+}
+
+export const [LATEST, EARLIEST] = [-1, -2]
+const UNSUPPORTED_COMPRESSION_TYPE = 76
+/** Long enough for followers to copy a record. */
+export const REPLICATION_MS = 2000
+
+export const OTHER_WRITER = 'another producer writes to the topic, so its offsets cannot be predicted'
+
+const VALID_BATCH: Causes = [
+  [ERROR.CORRUPT_MESSAGE, 'The batch is valid. Its CRC is CRC-32C, over the bytes from the attributes to the end.'],
+]
+
+export class TopicClient {
+  /** The partitions that this broker leads, in order. */
+  partitions: readonly number[] = []
+  partitionCount = 0
+  /** Whether this run has created it. */
+  isNew = false
+  /** How often an offset could not be judged, because another writer's record had taken it. */
+  writersMet = 0
+
+  constructor(
+    private readonly session: Session,
+    readonly log: KnownLog,
+  ) {}
+
+  get name(): string {
+    return this.session.options.topic!
+  }
+  /** The fields that name the topic, in any API and version. */
+  get names(): Body {
+    return { name: this.name, topic: this.name, topicId: this.session.topicId }
+  }
+  get first(): number {
+    return this.partitions[0]!
+  }
+  get second(): number {
+    return this.partitions[1] ?? skip('it needs a topic with two partitions on this broker')
+  }
+
+  makeBatch(count: number, options?: BatchOptions): Promise<WrittenBatch> {
+    return this.log.makeBatch(count, this.session.host.now(), options)
+  }
+
+  produceBody(appends: readonly Append[], acks = -1): Body {
+    const partitionData = appends.map(([index, { bytes }]) => ({ index, records: bytes }))
+    const { timeoutMs } = this.session.options
+    return {
+      transactionalId: null,
+      acks,
+      timeoutMs: Math.ceil(timeoutMs),
+      topicData: [{ ...this.names, partitionData }],
+    }
+  }
+
+  /** The result for one partition, which is not judged. */
+  async offer(partition: number, batch: WrittenBatch): Promise<Field> {
+    const reply = await this.session.call('Produce', this.produceBody([[partition, batch]]))
+    return findPartition(reply.get('Responses'), partition)
+  }
+
+  /** Stores batches, and compares each base offset with what was written before. */
+  async produce(appends: readonly Append[], options: CallOptions & { readonly acks?: number } = {}): Promise<void> {
+    const { log } = this
+    const ends = appends.map(([partition]) => log.ends.get(partition))
+    // They stay unknown if this fails.
+    for (const [partition] of appends) log.ends.delete(partition)
+    const reply = await this.session.call('Produce', this.produceBody(appends, options.acks), options)
+    for (const [i, [partition, batch]] of appends.entries()) {
+      const result = findPartition(reply.get('Responses'), partition)
+      expectOk(result, VALID_BATCH)
+      const [offset, end] = [result.get('BaseOffset'), ends[i]]
+      if (end !== undefined)
+        await this.expectOffset(offset, partition, end, log.explainBaseOffset(partition, end, batch))
+      log.acknowledge(partition, batch, offset.number)
+      if (result.get('LogAppendTimeMs').number > 0) log.hasAppendTime = true
+    }
+  }
+
+  fetchBody(positions: readonly Position[], options: FetchOptions = {}): Body {
+    const { maxWaitMs = 50, partitionMaxBytes = 2 ** 20, names = this.names } = options
+    const partitions = positions.map(([partition, offset]) => ({
+      partition,
+      fetchOffset: BigInt(offset),
+      partitionMaxBytes,
+    }))
+    return { maxWaitMs, minBytes: 1, maxBytes: 2 ** 24, topics: [{ ...names, partitions }] }
+  }
+
+  /** The result for one partition, which is not judged. */
+  async fetch(partition: number, offset: number, options: FetchOptions = {}): Promise<Field> {
+    const reply = await this.session.call('Fetch', this.fetchBody([[partition, offset]], options), options)
+    expectOk(reply)
+    const result = findPartition(reply.get('Responses'), partition)
+    if (result.get('ErrorCode').number === UNSUPPORTED_COMPRESSION_TYPE)
+      skip('this version cannot fetch a topic with zstd')
+    return result
+  }
+
+  /** Returns the offset after the records. */
+  async expectFetched(result: Field, partition: number, from: number, ifSkipped = ''): Promise<number> {
+    expectOk(result, [[ERROR.OFFSET_OUT_OF_RANGE, `The log has offset ${from}. ${ifSkipped}`.trim()]])
+    const next = this.log.expectRecords(result, partition, from, ifSkipped || undefined)
+    await this.expectEnd(result.get('HighWatermark'), partition)
+    const stable = result.get('LastStableOffset')
+    const isHeldBack = stable.number >= 0 && stable.number < result.get('HighWatermark').number
+    const isInTransaction = isHeldBack && (await this.peek(partition, stable.number))[0]?.isTransactional === true
+    if (stable.number !== -1 && !isInTransaction) await this.expectEnd(stable, partition)
+    return next
+  }
+
+  /** Fetches until all records from `from` to `last` have come back. */
+  async readBack(partition: number, from: number, last: number, options: FetchOptions = {}): Promise<void> {
+    for (let next = from; next <= last;) {
+      const result = await this.fetch(partition, next, options)
+      next = await this.expectFetched(result, partition, next, options.ifSkipped)
+    }
+  }
+
+  async roundTrip(batch: WrittenBatch, options?: CallOptions): Promise<void> {
+    await this.produce([[this.first, batch]], options)
+    const { offset } = batch.records[0]!.place!
+    await this.readBack(this.first, offset, offset + batch.records.length - 1)
+  }
+
+  /** The result for one partition, which is not judged. */
+  async listOffset(partition: number, timestamp: number, options?: CallOptions): Promise<Field> {
+    return findPartition((await this.listOffsets([partition], timestamp, options)).get('Topics'), partition)
+  }
+
+  listOffsets(indexes: readonly number[], timestamp: number, options?: CallOptions): Promise<Field> {
+    const partitions = indexes.map((partitionIndex) => ({ partitionIndex, timestamp: BigInt(timestamp) }))
+    const timeoutMs = Math.ceil(this.session.options.timeoutMs)
+    return this.session.call(
+      'ListOffsets',
+      { replicaId: -1, topics: [{ name: this.name, partitions }], timeoutMs },
+      options,
+    )
+  }
+
+  /** The end of the first partition, as far as it is known. */
+  async findEnd(): Promise<number> {
+    const known = this.log.ends.get(this.first)
+    if (known !== undefined) return known
+    if (this.session.options.allowsWrites) {
+      await this.produce([[this.first, await this.makeBatch(1)]])
+      return this.log.ends.get(this.first)!
+    }
+    const latest = await this.listOffset(this.first, LATEST)
+    expectOk(latest)
+    return latest.get('Offset').number
+  }
+
+  async expectEnd(field: Field, partition: number): Promise<void> {
+    const end = this.log.ends.get(partition)
+    if (end !== undefined) await this.expectOffset(field, partition, end, this.log.explainEnd(partition, end))
+  }
+
+  /** A higher offset is right too, if another writer's record has taken the expected one. */
+  async expectOffset(field: Field, partition: number, wanted: number, causes: Causes): Promise<void> {
+    const isHigher = exists(field) && field.number > wanted
+    const records = isHigher ? (await this.peek(partition, wanted)).flatMap((batch) => batch.records) : []
+    const isOthers = records.some(({ offset, value }) => Number(offset) === wanted && !this.log.isOwn(value))
+    if (isOthers) this.writersMet++
+    else expectNumber(field, wanted, causes)
+  }
+
+  /** The batch at an offset, to explain another response. */
+  async peek(partition: number, offset: number): Promise<FetchedBatch[]> {
+    if (!this.session.apis.has('Fetch')) return []
+    const options = { maxWaitMs: REPLICATION_MS, partitionMaxBytes: 1 }
+    const result = await this.session.aside(() => this.fetch(partition, offset, options))
+    return result ? listFetched(result) : []
+  }
+}

@@ -1,0 +1,86 @@
+/** What a check of a broker needs of its caller, and what it reports. */
+
+export interface CheckOptions {
+  /** As the user gave it. */
+  readonly host: string
+  readonly port: number
+  readonly topic?: string | undefined
+  /** Needs a topic. */
+  readonly allowsWrites: boolean
+  readonly timeoutMs: number
+  /** Ids of checks. */
+  readonly skipped: readonly string[]
+  /** A few letters that tell this run's records, group and made-up names from those of any other. */
+  readonly runId: string
+}
+
+export interface BrokerLink {
+  /** Writes the requests at once, or in pieces that end at `cuts`, with a pause after each. */
+  readonly send: (requests: readonly Uint8Array[], cuts?: readonly number[]) => Promise<void>
+  readonly close: () => void
+}
+
+export interface LinkListener {
+  readonly onBytes: (chunk: Uint8Array) => void
+  /** `refusal` is set if the broker has refused the user's settings, such as a certificate. */
+  readonly onClose: (refusal?: string) => void
+}
+
+/** Why there is no connection. */
+export interface NoLink {
+  readonly message: string
+  /** Whether the user's settings stand in the way, such as a wrong password, so that the broker is not to blame. */
+  readonly isSetup: boolean
+}
+
+/** Connections and the clock. */
+export interface CheckHost {
+  readonly connect: (listener: LinkListener) => Promise<BrokerLink | NoLink>
+  /** A sentence if the listener wants a login, and the user gave none. */
+  readonly findLoginNeed: () => Promise<string | undefined>
+  /** Unix time in milliseconds. */
+  readonly now: () => number
+  /** Resolves after `ms`, when `woken` does, or when the user cancels. */
+  readonly wait: (ms: number, woken?: Promise<void>) => Promise<void>
+  readonly isCancelled: () => boolean
+  readonly onStart?: (id: string, index: number, count: number) => void
+}
+
+/** Whose records a response has. */
+export type RecordOwner = 'own' | 'others' | 'unknown'
+
+export interface Exchange {
+  readonly request: Uint8Array
+  readonly response?: Uint8Array | undefined
+  readonly owner?: RecordOwner | undefined
+}
+
+export interface Place {
+  readonly path: string
+  readonly start: number
+  readonly end: number
+}
+
+/** `failed`: a client breaks. `warning`: it only differs from Apache Kafka. */
+export interface Deviation {
+  readonly status: 'failed' | 'warning'
+  readonly came: string
+  readonly cause?: string | undefined
+  readonly place?: Place | undefined
+  /** Absent if it could show the records of others. */
+  readonly exchange?: Exchange | undefined
+}
+
+export type CheckResult = { readonly id: string; readonly expected: string } & (
+  | { readonly status: 'passed' }
+  | { readonly status: 'skipped'; readonly reason: string }
+  | Deviation
+)
+
+export interface CheckReport {
+  readonly results: readonly CheckResult[]
+  /** Why the run proves less than was asked for, although no check may have failed. */
+  readonly shortfall?: string | undefined
+  /** Whose records the broker has returned. */
+  readonly owner: RecordOwner
+}

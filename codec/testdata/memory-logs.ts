@@ -1,0 +1,192 @@
+/** The topic `orders` and the groups of the broker in memory: from the body of a request to that of its response. */
+import { hasRightChecksum, listBatches, listRecords } from '../records/walk-records.ts'
+import type { StructValue } from '../schema/types.ts'
+
+/** The names of a broker's mistakes and settings. */
+export type Traits = ReadonlySet<string>
+
+interface Stored {
+  readonly bytes: Buffer
+  readonly base: number
+  readonly end: number
+}
+
+const NODE = { nodeId: 1, host: 'localhost', port: 9092 }
+const list = (value: unknown): StructValue[] => value as StructValue[]
+const recordsOf = (bytes: Uint8Array) =>
+  [...listBatches(bytes)].flatMap((batch) => [...listRecords(batch, () => undefined)])
+
+export class MemoryLogs {
+  readonly partitions: Stored[][] = [[], []]
+  /** A batch that another producer appends before each request. */
+  foreignBatch: Uint8Array | undefined
+  readonly #commits = new Map<string, bigint>()
+  #producerId = 0n
+
+  constructor(private readonly traits: Traits) {}
+
+  append(log: Stored[], batch: Uint8Array): number {
+    const { traits } = this
+    const bytes = Buffer.from(batch)
+    const base = log.at(-1)?.end ?? 0
+    const isOpaque = traits.has('counts-batches') || (traits.has('compressed-is-one') && (bytes[22]! & 7) !== 0)
+    if (!traits.has('keeps-base-offset')) bytes.writeBigInt64BE(BigInt(base))
+    log.push({ bytes, base, end: base + (isOpaque ? 1 : bytes.readInt32BE(23) + 1) })
+    return base
+  }
+
+  isAtEnd({ topics }: StructValue): boolean {
+    const [{ topic, partitions }] = list(topics) as [StructValue]
+    const isLast = ({ partition, fetchOffset }: StructValue): boolean => {
+      const log = this.#logOf(topic, partition)
+      return log !== undefined && Number(fetchOffset) === (log.at(-1)?.end ?? 0)
+    }
+    return !this.foreignBatch && list(partitions).every(isLast)
+  }
+
+  respond(api: string, body: StructValue): object | undefined {
+    const { traits } = this
+    if (this.foreignBatch) this.append(this.partitions[0]!, this.foreignBatch)
+    const each = (topics: unknown, inner: string, outer: string, map: (topic: unknown, one: StructValue) => object) =>
+      list(topics).map(({ name, topic, [inner]: partitions }) => ({
+        ...(name === undefined ? { topic } : { name }),
+        [outer]: list(partitions).map((one) => map(name ?? topic, one)),
+      }))
+    const eachPartition = (map: (topic: unknown, one: StructValue) => object) =>
+      each(body.topics, 'partitions', 'partitions', map)
+    switch (api) {
+      case 'Metadata':
+        return this.#metadata(body)
+      case 'DescribeTopicPartitions':
+        return {
+          topics: list(body.topics).map(({ name }) =>
+            this.#describe(name, traits.has('no-topic-id') ? {} : { topicId: '3Rprz7eSSfWZMA2bdIxRZg' }),
+          ),
+        }
+      case 'Produce': {
+        if (body.acks === 0 && traits.has('drops-acks-0')) return undefined
+        const responses = each(body.topicData, 'partitionData', 'partitionResponses', (topic, one) =>
+          this.#produce(topic, one),
+        )
+        return body.acks === 0 && !traits.has('answers-acks-0') ? undefined : { responses }
+      }
+      case 'Fetch':
+        return { responses: eachPartition((topic, one) => this.#fetch(topic, one)) }
+      case 'ListOffsets':
+        return { topics: eachPartition((topic, one) => this.#listOffset(topic, one)) }
+      case 'InitProducerId':
+        return traits.has('no-producer-id') ? { producerId: -1n } : { producerId: this.#producerId++ }
+      case 'FindCoordinator':
+        if (traits.has('no-coordinator')) return { errorCode: 15 }
+        if (traits.has('denies-group')) return { errorCode: 30 }
+        return traits.has('coordinator-port') ? { ...NODE, port: 9093 } : NODE
+      case 'OffsetCommit':
+        return {
+          topics: eachPartition((_, { partitionIndex, committedOffset }) => {
+            if (!traits.has('forgets-commit'))
+              this.#commits.set(JSON.stringify([body.groupId, partitionIndex]), committedOffset as bigint)
+            return { partitionIndex }
+          }),
+        }
+      default:
+        return {
+          topics: each(body.topics, 'partitionIndexes', 'partitions', (_, partitionIndex) => ({
+            partitionIndex,
+            committedOffset: this.#commits.get(JSON.stringify([body.groupId, partitionIndex])) ?? -1n,
+          })),
+        }
+    }
+  }
+
+  #logOf(topic: unknown, index: unknown): Stored[] | undefined {
+    const log = topic === 'orders' ? this.partitions[index as number] : undefined
+    if (!log && this.traits.has('any-partition')) return []
+    return log && this.traits.has('one-log') ? this.partitions[0] : log
+  }
+
+  #describe(name: unknown, more = {}): object {
+    const { traits } = this
+    if (name !== 'orders' && !traits.has('any-topic')) return { name, errorCode: 3 }
+    if (traits.has('denies-topic')) return { name, errorCode: 29 }
+    const leaderId = traits.has('other-leader') || traits.has('unlisted-leader') ? 2 : 1
+    const partitions = [0, 1].map((partitionIndex) => ({
+      partitionIndex,
+      leaderId,
+      replicaNodes: [leaderId],
+      isrNodes: [leaderId],
+    }))
+    return { name, partitions, ...more }
+  }
+
+  #metadata({ topics }: StructValue): object {
+    const { traits } = this
+    const all = traits.has('null-is-none') ? [] : [{ name: 'orders' }]
+    return {
+      brokers: [
+        { ...NODE, ...(traits.has('wrong-port') && { port: 9093 }) },
+        ...(traits.has('other-leader') ? [{ ...NODE, nodeId: 2, port: 9094 }] : []),
+      ],
+      controllerId: traits.has('no-coordinator') ? 2 : 1,
+      topics: list(topics ?? all).map(({ name }) => this.#describe(name)),
+    }
+  }
+
+  #produce(topic: unknown, { index, records }: StructValue): object {
+    const { traits } = this
+    const [log, bytes] = [this.#logOf(topic, index), Buffer.from(records as Uint8Array)]
+    const refuse = (errorCode: number): object => ({ index, errorCode, baseOffset: -1n })
+    if (!log) return refuse(3)
+    if (traits.has('denies-write')) return refuse(29)
+    if (traits.has('size-limit') && bytes.length > 10_000) return refuse(10)
+    if (traits.has('plain-crc') || (!traits.has('any-crc') && !hasRightChecksum(bytes, 0, bytes.length)))
+      return refuse(2)
+    const hasNullKey = recordsOf(bytes).some(({ key }) => key === null)
+    if (hasNullKey && traits.has('compacted')) return refuse(87)
+    if (hasNullKey && traits.has('null-key-fails')) return refuse(-1)
+    const earlier = traits.has('stores-retry')
+      ? undefined
+      : log.find((one) => one.bytes.subarray(8).equals(bytes.subarray(8)))
+    return { index, baseOffset: BigInt(earlier?.base ?? this.append(log, bytes)) }
+  }
+
+  #fetch(topic: unknown, { partition, fetchOffset, partitionMaxBytes }: StructValue): object {
+    const { traits } = this
+    const [log, offset] = [this.#logOf(topic, partition), Number(fetchOffset)]
+    const refuse = (errorCode: number): object => ({
+      partitionIndex: partition,
+      errorCode,
+      highWatermark: -1n,
+      records: new Uint8Array(),
+    })
+    if (!log) return refuse(3)
+    if (traits.has('denies-read')) return refuse(29)
+    const end = log.at(-1)?.end ?? 0
+    if (offset > end ? !traits.has('any-offset') : offset === end && traits.has('end-is-out')) return refuse(1)
+    const isWanted = (batch: Stored): boolean =>
+      traits.has('ignores-offset') || (traits.has('from-base') ? batch.base >= offset : batch.end > offset)
+    let room = traits.has('no-limit') ? Infinity : (partitionMaxBytes as number)
+    const batches = log
+      .filter(isWanted)
+      .filter(({ bytes }, i) => (room -= bytes.length) >= 0 || (i === 0 && !traits.has('strict-limit')))
+    return {
+      partitionIndex: partition,
+      highWatermark: BigInt(traits.has('low-watermark') ? end - 1 : end),
+      lastStableOffset: BigInt(traits.has('no-stable-offset') ? 0 : end),
+      records: new Uint8Array(Buffer.concat(batches.map(({ bytes }) => bytes))),
+    }
+  }
+
+  #listOffset(topic: unknown, { partitionIndex, timestamp }: StructValue): object {
+    const { traits } = this
+    const [log, time] = [this.#logOf(topic, partitionIndex), Number(timestamp)]
+    if (!log) return { partitionIndex, errorCode: 3 }
+    if (time < 0)
+      return {
+        partitionIndex,
+        offset: BigInt(time === (traits.has('swaps-ends') ? -1 : -2) ? 0 : (log.at(-1)?.end ?? 0)),
+      }
+    const findIn = ({ bytes }: Stored) => recordsOf(bytes).find((record) => Number(record.timestamp) >= time)
+    const batch = log.find(findIn)!
+    return { partitionIndex, offset: BigInt(traits.has('batch-time') ? batch.base : findIn(batch)!.offset) }
+  }
+}
