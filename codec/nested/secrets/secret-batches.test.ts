@@ -29,6 +29,31 @@ describe.each(CODECS)('with the codec %i', (attributes) => {
     expect(masked.filter(({ start, end }) => attributes === 0 && end - start > 8)).toEqual([])
   })
 
+  it.each(Object.entries(RECORD_KINDS))('%s is masked, whatever length a batch declares', async (_, create) => {
+    const other = await encodeRecords([{ attributes, records: ORDINARY.slice(3, 5) }])
+    const { batch } = await plantRecord('Fetch', create(SECRET), attributes, 3)
+    const leaks = [[batch], [batch, other], [other, batch]].flatMap((batches, order) => {
+      const set = Buffer.concat(batches)
+      return [...set.keys()].flatMap((length) => {
+        set.writeInt32BE(length, 8)
+        const bytes = new Uint8Array(set)
+        const at = set.indexOf(batch.subarray(61))
+        const masked = maskSecrets(decodeRecords(bytes))
+        const isIntact = set.subarray(at, at + batch.length - 61).equals(masked.subarray(at, at + batch.length - 61))
+        return isIntact || findLeak(masked, SECRET) ? `order ${order}, length ${length}` : []
+      })
+    })
+    expect(leaks).toEqual([])
+  })
+
+  it('ordinary records are not masked for a wrong length', async () => {
+    const set = Buffer.from(await encodeRecords([{ attributes, records: ORDINARY.slice(3, 6) }]))
+    for (const length of set.keys()) {
+      set.writeInt32BE(length, 8)
+      expect(findSecrets(decodeRecords(new Uint8Array(set)))).toEqual([])
+    }
+  })
+
   it.each([1, 3, 500])('the last of %i records is masked, and the batches around it stay', async (count) => {
     const other = await encodeRecords([{ attributes, records: ORDINARY }])
     const { batch } = await plantRecord('Produce', connector, attributes, count)

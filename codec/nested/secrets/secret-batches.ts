@@ -68,10 +68,35 @@ export class SecretScan {
 
   batches(start: number, end: number): this {
     const batch = new BatchCursor().open(this.bytes, start, end)
-    while (batch.next()) this.#batch(batch, Math.min(end, batch.start + batch.size))
+    const wholeStarts: number[] = []
+    let nextOffset = NaN
+    let isAligned = false
+    while (batch.next()) {
+      this.#batch(batch, Math.min(end, batch.start + batch.size))
+      // The partial batch that ends a Fetch response continues the offsets.
+      isAligned = batch.isTruncated ? batch.baseOffset === nextOffset : batch.start + batch.size === end
+      if (!batch.isTruncated) wholeStarts.push(batch.start)
+      nextOffset = batch.lastOffset + 1
+    }
+    if (!isAligned) this.#judgeOverrun(wholeStarts, end)
     // A preallocated segment ends with zeros.
     const hasRest = !batch.endsInHeader && this.bytes.subarray(batch.start, end).some((byte) => byte !== 0)
     return hasRest ? this.unread(batch.start, end) : this
+  }
+
+  /**
+   * After a wrong length, the rest of a batch is read as further batches. None has a right checksum, so the first of
+   * the damaged batches at the end is judged again, with all bytes after it.
+   */
+  #judgeOverrun(starts: readonly number[], end: number): void {
+    let damaged: BatchCursor | undefined
+    for (const start of starts.toReversed()) {
+      const batch = new BatchCursor().open(this.bytes, start, end)
+      batch.next()
+      if (hasRightChecksum(this.bytes, start, start + batch.size)) break
+      damaged = batch
+    }
+    if (damaged) this.#batch(damaged, end)
   }
 
   #batch(batch: BatchCursor, end: number): void {
