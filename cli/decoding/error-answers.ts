@@ -44,8 +44,9 @@ export class ErrorNotes {
   }
 }
 
-function formatHeading({ client, answers, omitted }: TextExplanation, hasFrames: boolean): string {
-  const source = client ? ` of ${CLIENT_LABELS[client]}` : ''
+function formatHeading({ answers, omitted }: TextExplanation, hasFrames: boolean): string {
+  const clients = new Set(answers.flatMap(({ client }) => (client ? CLIENT_LABELS[client] : [])))
+  const source = clients.size > 0 ? ` of ${[...clients].join(' and ')}` : ''
   return `This text has ${formatQuantity(answers.length + omitted, 'error message')}${source}${hasFrames ? '' : ', and no bytes'}.`
 }
 
@@ -89,8 +90,8 @@ function causeLines({ title, detail, clue, settings }: AnswerCause): string[] {
 }
 
 /** As docs/json-output.md documents them. Programs depend on the names of the fields. */
-export const explanationsJson = ({ client, answers }: TextExplanation): object[] =>
-  answers.map(({ code, condition, name, routine, count, line, meaning, causes, place, story }) => ({
+export const explanationsJson = ({ answers }: TextExplanation): object[] =>
+  answers.map(({ code, condition, name, routine, count, line, meaning, client, causes, place, story }) => ({
     code,
     condition,
     name,

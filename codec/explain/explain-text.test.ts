@@ -9,6 +9,34 @@ const found = (text: string) => explainText(text)?.answers.map(({ code, conditio
 const JAVA = '[2026-01-02 10:00:00,123] WARN [Producer clientId=a] '
 const RDKAFKA = '%3|1772443845.118|FAIL|a#consumer-1| [thrd:k:9092/2]: k:9092/2: '
 
+describe('the client of an error', () => {
+  const clients = (...lines: string[]) => explainText(lines.join('\n'))!.answers.map(({ client }) => client)
+  const TIMED_OUT = `${RDKAFKA}Local: Message timed out`
+  const NO_BROKERS = 'kafka.errors.NoBrokersAvailable: NoBrokersAvailable'
+
+  it('is the one that its line shows, with its settings', () => {
+    const lines = [TIMED_OUT, NO_BROKERS, `${JAVA}NOT_ENOUGH_REPLICAS`]
+    expect(clients(...lines)).toEqual(['librdkafka', 'kafka-python', 'java'])
+    expect(clients(...lines.toReversed())).toEqual(['java', 'kafka-python', 'librdkafka'])
+    expect(explainText(lines.join('\n'))!.answers.map(({ causes }) => causes)).toEqual(
+      lines.map((line) => explainText(line)!.answers[0]!.causes),
+    )
+  })
+
+  const EXCEPTION = 'org.apache.kafka.common.errors.RecordTooLargeException: too big'
+
+  it.each([
+    ['NOT_ENOUGH_REPLICAS', 'librdkafka'],
+    [RDKAFKA + EXCEPTION, 'librdkafka'],
+    [EXCEPTION, 'java'],
+  ])('of %s beside a line of librdkafka is %s', (line, client) =>
+    expect(clients(TIMED_OUT, line)).toEqual(['librdkafka', client]),
+  )
+
+  it("is not Java in a broker's log", () =>
+    expect(clients('ERROR [ReplicaManager broker=1] Error processing append', EXCEPTION)).toEqual([null]))
+})
+
 describe('an error code', () => {
   it('is found by each name of the catalog, also as an exception class', () => {
     for (const [code, { name }] of Object.entries(MEANINGS.table('errors')!.values)) {

@@ -36,7 +36,7 @@ export interface ErrorAnswer extends Pick<ErrorGuide, 'name' | 'meaning' | 'rout
 }
 
 export interface TextExplanation {
-  /** Null if it is not known. Settings then have the names of the Java client. */
+  /** Of the text as a whole; each answer has its own. Null if it is not known: settings then have Java's names. */
   readonly client: KafkaClient | null
   /** One for each distinct error, in the order of the text. */
   readonly answers: readonly ErrorAnswer[]
@@ -50,7 +50,7 @@ const MAX_ANSWERS = 200
 export function explainText(prose: string | Prose, isKafkaAssumed = false): TextExplanation | undefined {
   const searched = typeof prose === 'string' ? { text: prose, claimed: [] } : prose
   const { errors, client = null } = findErrors(searched, isKafkaAssumed)
-  const answers = errors.slice(0, MAX_ANSWERS).map((error) => toAnswer(error, client ?? 'java'))
+  const answers = errors.slice(0, MAX_ANSWERS).map(toAnswer)
   return answers.length === 0 ? undefined : { client, answers, omitted: errors.length - answers.length }
 }
 
@@ -77,14 +77,18 @@ export function addSection(
 export const forClient = (explanation: TextExplanation, client: KafkaClient): TextExplanation => ({
   ...explanation,
   client,
-  answers: explanation.answers.map((answer) => ({ ...answer, causes: inClient(guideTo(answer.error).causes, client) })),
+  answers: explanation.answers.map((answer) => ({
+    ...answer,
+    client,
+    causes: inClient(guideTo(answer.error).causes, client),
+  })),
 })
 
 /** The matcher finds only the codes of the catalog, and each has a guide. */
 const guideTo = (error: FoundError['error']): ConditionGuide & Partial<ErrorGuide> =>
   typeof error === 'number' ? getErrorGuide(error)! : getConditionGuide(error)
 
-function toAnswer({ lineText, ...found }: FoundError, client: KafkaClient): ErrorAnswer {
+function toAnswer({ lineText, ...found }: FoundError): ErrorAnswer {
   const { code = null, name, routine, meaning, onlyOlder, causes, api } = guideTo(found.error)
   const place = code === null ? undefined : findPlace(name, api, lineText)
   const condition = typeof found.error === 'number' ? null : found.error.condition
@@ -96,7 +100,7 @@ function toAnswer({ lineText, ...found }: FoundError, client: KafkaClient): Erro
     name,
     routine,
     meaning: onlyOlder === undefined ? meaning : `${meaning} ${onlyOlder}`,
-    causes: inClient(causes, client),
+    causes: inClient(causes, found.client ?? 'java'),
     ...(place && { place }),
     ...(story && { story }),
   }

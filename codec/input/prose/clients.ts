@@ -34,6 +34,15 @@ export function recogniseClient(text: string): KafkaClient | undefined {
   return client === 'java' && BROKER_SIGNS.test(text) ? undefined : client
 }
 
+/** For the lines of a text that several clients can have printed. In a broker's log, Java's classes show no client. */
+export function createLineRecogniser(text: string): (line: string) => KafkaClient | undefined {
+  const hasBrokerLines = BROKER_SIGNS.test(text)
+  return (line) => {
+    const client = recogniseClient(line)
+    return client === 'java' && hasBrokerLines ? undefined : client
+  }
+}
+
 const KAFKA_WORDS = /(?<!franz )kafka|redpanda|bootstrap[._ -]?(?:server|broker)|:[12]?909[2-4]\b|__consumer_offsets/i
 
 export const isAboutKafka = (text: string): boolean =>

@@ -44,8 +44,7 @@ export function describeItem(item: PasteItem, shown: ShownText, lead?: Entry): I
 }
 
 function describeError({ index, ranges: [range] }: PasteItem, { found, text, move }: ShownText): ItemWords {
-  const { answers, client } = found!.explanation!
-  const { name, routine, count } = answers[index]!
+  const { name, routine, count, client } = found!.explanation!.answers[index]!
   const isException = range !== undefined && text.endsWith('Exception', move(range).end)
   return {
     name: 'Error message',

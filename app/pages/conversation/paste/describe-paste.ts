@@ -13,6 +13,7 @@ import {
   isInputProblem,
   type KafkaClient,
   listAlikeVersions,
+  type TextExplanation,
   listInputForms,
   listPartSpecs,
   sameSpec,
@@ -52,9 +53,10 @@ export function nameUnread({ status, found }: Pasted): string {
 }
 
 /** `from a librdkafka log without bytes`. */
-export function describeErrorSource(client: KafkaClient | null, isChosen: boolean): string {
-  const source = client ? `a ${CLIENT_LABELS[client]} log` : 'a text'
-  return `from ${source} without bytes${isChosen ? ', as you chose' : ''}`
+export function describeErrorSource({ answers }: TextExplanation, chosen: KafkaClient | null): string {
+  const [client, ...others] = new Set(answers.map((answer) => chosen ?? answer.client))
+  const source = client && others.length === 0 ? `a ${CLIENT_LABELS[client]} log` : 'a text'
+  return `from ${source} without bytes${chosen ? ', as you chose' : ''}`
 }
 
 /** `Produce request v9`, `Metadata v4 request and response` or `2 frames and 1 error message`. */

@@ -10,6 +10,7 @@ import {
   type InputProblem,
   isInputProblem,
   type KafkaClient,
+  type TextExplanation,
   listInputForms,
   type Range,
   visibleText,
@@ -38,7 +39,7 @@ export function PasteChoices({ found, frame }: PasteChoicesProps) {
   return (
     <div className="paste-choices" role="group" aria-label="How the text is read" tabIndex={-1}>
       {hasBytes && <OtherCandidates frame={frame} document={documents.of(frame)} />}
-      {found.explanation && !frame && <ClientChoice detected={found.explanation.client} />}
+      {found.explanation && !frame && <ClientChoice answers={found.explanation.answers} />}
       <FormChoice parsed={parsed} onChoose={(form) => paste.change({ form })} />
       {hasBytes && <SpecChoice document={documents.of(frame)} found={frame} />}
       {!isInputProblem(parsed) && describeReading(parsed).map((sentence) => <p key={sentence}>{sentence}</p>)}
@@ -122,7 +123,8 @@ function Skipped({ found, move }: SkippedProps) {
   )
 }
 
-function ClientChoice({ detected }: { readonly detected: KafkaClient | null }) {
+function ClientChoice({ answers }: Pick<TextExplanation, 'answers'>) {
+  const detected = [...new Set(answers.flatMap(({ client }) => (client ? CLIENT_LABELS[client] : [])))].join(', ')
   const chosen = useChosenClient()
   return (
     <Choice
@@ -131,7 +133,7 @@ function ClientChoice({ detected }: { readonly detected: KafkaClient | null }) {
       value={chosen ?? ''}
       onChoose={(value) => chosenClientStore.setState((value || null) as KafkaClient | null, true)}
     >
-      <option value="">{chosen ? 'Detect automatically' : detected ? CLIENT_LABELS[detected] : 'Not detected'}</option>
+      <option value="">{chosen ? 'Detect automatically' : detected || 'Not detected'}</option>
       {CLIENTS.map((client) => (
         <option key={client} value={client}>
           {CLIENT_LABELS[client]}

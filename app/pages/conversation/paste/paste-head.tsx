@@ -71,9 +71,7 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
             {hasOtherSpec && !isChosen && ', as the link says'}
           </Phrase>
         )}
-        {explanation && frames.length === 0 && (
-          <p>{describeErrorSource(chosenClient ?? explanation.client, chosenClient !== null)}</p>
-        )}
+        {explanation && frames.length === 0 && <p>{describeErrorSource(explanation, chosenClient)}</p>}
         <span className="paste-edited">{isEdited && 'edited'}</span>
         {isChosen && <Button onClick={reset}>Reset</Button>}
         {hasPart && <Button onClick={readAllText}>Use all text</Button>}

@@ -66,7 +66,22 @@ it.each([
 
 it('marks a broken rule as a warning', async () => {
   await paste(logProduce(5), ERROR)
+  // A row gets its warning with the worker's diagnosis, after the paste has settled.
   await waitFor(() => expect(findAll('.paste-items strong').map(textOf)).toEqual(['Warning: Acks must be -1, 0 or 1.']))
+})
+
+it('labels each error with the client of its own line', async () => {
+  await paste(
+    '%3|1700000000.123|FAIL|rdkafka#producer-1| [thrd:localhost:9092/1]: Local: Message timed out',
+    'kafka.errors.NoBrokersAvailable: NoBrokersAvailable',
+  )
+  await waitFor(() =>
+    expect(findAll('.paste-items [role=option] > small:last-child').map(textOf)).toEqual([
+      'librdkafka message',
+      'kafka-python message',
+    ]),
+  )
+  expect(textOf(find('.paste-reading'))).toContain('from a text without bytes')
 })
 
 it('adds a short paste to a log with a long preamble', async () => {

@@ -32,7 +32,7 @@ export async function loadSelectedError(): Promise<ComponentType<SelectedErrorPr
   const { forClient } = await loadExplainer()
   return function SelectedError({ explanation, index, hasFrames }) {
     const chosen = useChosenClient()
-    const { answers, client, omitted } = useMemo(
+    const { answers, omitted } = useMemo(
       () => (chosen ? forClient(explanation, chosen) : explanation),
       [explanation, chosen],
     )
@@ -47,7 +47,7 @@ export async function loadSelectedError(): Promise<ComponentType<SelectedErrorPr
           </h2>
           <Routine {...answer} />
         </header>
-        <Answer answer={answer} client={client} hasFrames={hasFrames} />
+        <Answer answer={answer} hasFrames={hasFrames} />
         <Omitted count={omitted} />
       </section>
     )
@@ -63,7 +63,7 @@ interface ErrorListProps {
 
 const isRoutine = ({ routine }: ErrorAnswer): boolean => routine !== 'not-routine'
 
-export function ErrorList({ explanation: { answers, client, omitted }, isFirstOpen, onLine }: ErrorListProps) {
+export function ErrorList({ explanation: { answers, omitted }, isFirstOpen, onLine }: ErrorListProps) {
   const [chosen, setChosen] = useState<ReadonlyMap<ErrorAnswer, boolean>>(new Map())
   const sorted = answers.toSorted((a, b) => Number(isRoutine(a)) - Number(isRoutine(b)))
   return (
@@ -93,7 +93,7 @@ export function ErrorList({ explanation: { answers, client, omitted }, isFirstOp
                 </span>
                 <Icon name={isOpen ? 'up' : 'down'} size={12} />
               </header>
-              {isOpen && <Answer answer={answer} client={client} hasFrames />}
+              {isOpen && <Answer answer={answer} hasFrames />}
             </li>
           )
         })}
@@ -116,12 +116,11 @@ const Omitted = ({ count }: { readonly count: number }) =>
 
 interface AnswerProps {
   readonly answer: ErrorAnswer
-  readonly client: KafkaClient | null
   readonly hasFrames: boolean
 }
 
-function Answer({ answer, client, hasFrames }: AnswerProps) {
-  const { name, code, meaning, causes, place, story } = answer
+function Answer({ answer, hasFrames }: AnswerProps) {
+  const { name, code, meaning, client, causes, place, story } = answer
   return (
     <div className="error-body">
       <div>
