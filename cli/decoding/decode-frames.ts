@@ -8,6 +8,7 @@ import {
   FrameList,
   isBroken,
   markerKeyIn,
+  markCompressed,
   openAllCompressed,
   openValues,
   readAs,
@@ -105,7 +106,10 @@ export async function* decodeFrames(
       ? new (await import('../schemas/record-reader.ts')).RecordReader({ topics: reader.topics })
       : undefined
   for (const [id, name] of topicNames) reader.nameTopic(id, name)
-  for await (const found of frames) {
+  for await (const unmarked of frames) {
+    // In a broken frame, compressed bytes with a secret can be read as fields of any kind.
+    const mayMisread = showSecrets !== true && isBroken(unmarked.worst)
+    const found = mayMisread ? { ...unmarked, ...(await markCompressed(unmarked)) } : unmarked
     const request = found.request ?? requests.remove(found.partner)
     const marker = !found.sure && markerKeyIn(topic, found.bytes)
     const diagnosed = diagnoseFound(found, { ...marker, ...chosen, requestLayout: request })
