@@ -2,6 +2,7 @@
 import { createStore } from 'zustand/vanilla'
 import { schemaStore } from '../../document/schema-store.ts'
 import { navigate, PASTE_HREF } from '../../routing/router.ts'
+import type { FoundFrame } from '../../workers/paste-types.ts'
 import { Paste } from './paste.ts'
 
 export const activePaste = createStore<{ readonly paste?: Paste; readonly text: string }>()(() => ({ text: '' }))
@@ -31,3 +32,11 @@ export function startPaste(input: string | File, paste = new Paste(), isTyped = 
 /** Goes to the paste page with a new paste. `isTyping`: the user continues in its box. */
 export const openPaste = (input: string | File, isTyping = false): void =>
   navigate(PASTE_HREF, { paste: startPaste(input, new Paste(), isTyping), isTyping })
+
+/** Goes to the paste page with bytes that are decoded in a given way. */
+export function openBytes(given: Pick<FoundFrame, 'bytes' | 'spec'>): void {
+  const found = { start: 0, chunk: 0, sure: true, worst: 'none', hasSecrets: false } as const
+  const paste = new Paste()
+  paste.restoreFrame({ ...found, candidates: [], holes: [], leftOut: [], ...given })
+  navigate(PASTE_HREF, { paste })
+}

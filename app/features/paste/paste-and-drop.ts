@@ -1,11 +1,10 @@
 /** Handles a paste outside any field, and a drop anywhere on the page. */
 import { pageCommands } from '../../routing/page-commands.ts'
-import { tryToLoad } from '../../ui/load-code.ts'
+import { loadCode, tryToLoad } from '../../ui/load-code.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { onPagePaste } from '../../ui/page-paste.ts'
 import { warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
-import { openPaste } from './active-paste.ts'
 import { acceptInput } from './accept-input.ts'
 import { listFolders } from './dropped-folders.ts'
 
@@ -74,6 +73,7 @@ export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => 
 export async function acceptAndShow(from: string | readonly File[]): Promise<void> {
   const { openFiles } = pageCommands()
   if (typeof from !== 'string' && openFiles) return openFiles(from)
+  const { openPaste } = await loadCode(() => import('./active-paste.ts'), 'The decoder')
   await acceptInput(from, (input) => {
     viewStore.getState().openDialog(null)
     openPaste(input)

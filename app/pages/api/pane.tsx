@@ -8,8 +8,6 @@ import { NO_FORMATS, sourceOfResponse } from '../../document/source.ts'
 import { isWholeFrame, openExchange } from '../../features/share/open-exchange.ts'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { useIsBoth } from '../../features/pane/pane-view.ts'
-import { Paste } from '../../features/paste/paste.ts'
-import { navigate, PASTE_HREF } from '../../routing/router.ts'
 import { sendRequest } from '../../features/send/broker-client.ts'
 import { ResponseOrigin } from '../../features/send/response-origin.tsx'
 import {
@@ -24,6 +22,7 @@ import { useExchange, useExchangeState, type EditorExchange } from './exchange.t
 import type { MenuItem } from '../../ui/menu-content.tsx'
 import { createPresentItem } from '../../features/pane/pane-tools.tsx'
 import { lazyPart } from '../../ui/lazy-part.tsx'
+import { loadCode } from '../../ui/load-code.ts'
 import { useValueItems, ValuesMenu } from './values-menu.tsx'
 
 const SchemaPanel = lazyPart(async () => (await import('./schema/schema-panel.tsx')).SchemaPanel, 'The schema')
@@ -67,12 +66,12 @@ async function sendExchange(exchange: EditorExchange): Promise<void> {
  */
 function followStep(next: NextStep, exchange: EditorExchange, side: Side): void {
   const frame = { ...next, formats: NO_FORMATS }
-  if (!isWholeFrame(frame)) {
-    const found = { start: 0, chunk: 0, sure: true, worst: 'none', hasSecrets: false } as const
-    const paste = new Paste()
-    paste.restoreFrame({ ...found, candidates: [], holes: [], leftOut: [], ...next })
-    navigate(PASTE_HREF, { paste })
-  } else if (frame.spec.apiKey !== exchange.api.apiKey || frame.spec.side !== side) openExchange(frame)
+  if (!isWholeFrame(frame))
+    void loadCode(() => import('../../features/paste/active-paste.ts'), 'The decoder').then(
+      ({ openBytes }) => openBytes(next),
+      () => undefined,
+    )
+  else if (frame.spec.apiKey !== exchange.api.apiKey || frame.spec.side !== side) openExchange(frame)
   else exchange.fix(side, next.bytes, frame.spec.version)
 }
 
