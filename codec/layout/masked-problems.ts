@@ -37,5 +37,20 @@ export function maskNumbers(problem: Problem, secrets: readonly Range[]): Proble
   return quotesLength ? { ...problem, expected: MASK, unmasked } : problem
 }
 
+/** Which part of a stream's problem quotes the compressed bytes. */
+const STREAM_QUOTES: Partial<Record<ProblemCode, 'expected' | 'actual'>> = {
+  'stream-truncated': 'expected',
+  'stream-corrupt': 'actual',
+  'stream-checksum': 'actual',
+  'stream-trailing-bytes': 'actual',
+}
+
+/** For the content of a compressed row that is masked. */
+export function maskStreamQuote(problem: Problem): Problem {
+  const { code, expected, actual } = problem
+  const quote = STREAM_QUOTES[code]
+  return quote ? { ...problem, [quote]: MASK, unmasked: { expected, actual } } : problem
+}
+
 /** A problem or a cause with its numbers, for a user who has asked for secrets. */
 export const unmask = <T extends Pick<Problem, 'unmasked'>>(masked: T): T => ({ ...masked, ...masked.unmasked })
