@@ -162,8 +162,10 @@ export class MemoryLogs {
     if (traits.has('denies-read')) return refuse(29)
     const end = log.at(-1)?.end ?? 0
     if (offset > end ? !traits.has('any-offset') : offset === end && traits.has('end-is-out')) return refuse(1)
+    if (offset === 0 && end > 0 && traits.has('start-is-out')) return refuse(1)
+    const from = traits.has('previous-batch') ? offset - 1 : offset
     const isWanted = (batch: Stored): boolean =>
-      traits.has('ignores-offset') || (traits.has('from-base') ? batch.base >= offset : batch.end > offset)
+      traits.has('ignores-offset') || (traits.has('from-base') ? batch.base >= from : batch.end > from)
     let room = traits.has('no-limit') ? Infinity : (partitionMaxBytes as number)
     const batches = log
       .filter(isWanted)
@@ -180,6 +182,9 @@ export class MemoryLogs {
     const { traits } = this
     const [log, time] = [this.#logOf(topic, partitionIndex), Number(timestamp)]
     if (!log) return { partitionIndex, errorCode: 3 }
+    if (time === -2 && traits.has('no-start')) return { partitionIndex, offset: -1n }
+    if (time === -1 && traits.has('lists-first-log'))
+      return { partitionIndex, offset: BigInt(this.partitions[0]!.at(-1)?.end ?? 0) }
     if (time < 0)
       return {
         partitionIndex,

@@ -41,8 +41,8 @@ const foreignBatch = (count = 1, more = {}) =>
   encodeRecords([
     {
       baseTimestamp: 1_700_000_000_000n,
-      ...more,
       records: Array.from({ length: count }, () => ({ key: null, value: utf8Encode(SECRET) })),
+      ...more,
     },
   ])
 
@@ -55,6 +55,13 @@ function withSize(bytes: Buffer, excess = 0) {
   return bytes
 }
 const withoutTail = (bytes: Buffer, count: number) => withSize(bytes.subarray(0, -count))
+
+/** Where fields start in Fetch v4 and Produce v3, for the topic "orders". */
+const FETCH = { topicCount: 0x0c, partitionCount: 0x18, recordsLength: 0x36, baseOffset: 0x3a }
+const PRODUCE_BASE_OFFSET = 0x1e
+const reversed = (bytes: Buffer, at: number) => (bytes.subarray(at, at + 8).reverse(), bytes)
+const swapped = (bytes: Buffer, at: number) => (bytes.copy(bytes, at, at + 4, at + 8), bytes.fill(0, at + 4, at + 8))
+const zeroed = (at: number) => inApi('Fetch', (bytes) => bytes.fill(0, at, at + 4))
 
 /** The check that tells it, its status, the mistake, and words of its report. */
 const MISTAKES: [string, 'failed' | 'warning', string | Tamper, string][] = [
@@ -84,6 +91,13 @@ const MISTAKES: [string, 'failed' | 'warning', string | Tamper, string][] = [
   ['fetch', 'failed', 'low-watermark', 'offset of the last record'],
   ['fetch', 'failed', 'no-stable-offset', 'never set'],
   ['fetch', 'failed', 'ignores-offset', 'FetchOffset is ignored'],
+  ['fetch', 'failed', 'previous-batch', 'off by one'],
+  ['fetch', 'failed', inApi('Fetch', (bytes) => reversed(bytes, FETCH.baseOffset)), 'little-endian'],
+  ['fetch', 'failed', inApi('Fetch', (bytes) => swapped(bytes, FETCH.baseOffset)), 'first four'],
+  ['offsets', 'failed', inApi('Produce', (bytes) => reversed(bytes, PRODUCE_BASE_OFFSET)), 'little-endian'],
+  ['list-offsets', 'failed', 'no-start', 'earliest offset is -1'],
+  ['list-offsets', 'failed', 'start-is-out', 'start of the log is in range'],
+  ['partitions', 'failed', 'lists-first-log', 'end of partition 0'],
   ['mid-batch', 'failed', 'from-base', 'contains the fetch offset'],
   ['list-offsets', 'failed', 'swaps-ends', 'swapped'],
   ['list-offsets', 'failed', 'crashes', 'closed without a response to ListOffsets'],
@@ -164,6 +178,20 @@ describe('a sound broker', () => {
     expect(Object.values(skips(report)).join()).toContain('another producer writes')
   })
 
+  it('is not blamed for another writer whose records it may not read', async () => {
+    const broker = brokerWith('denies-read')
+    broker.logs.foreignBatch = await foreignBatch()
+    const report = await check(broker)
+    expect([deviations(report), report.shortfall]).toEqual([[], expect.stringContaining('permission denied')])
+  })
+
+  it('is not blamed for the markers of transactions', async () => {
+    const broker = brokerWith()
+    const records = [{ key: Uint8Array.of(0, 0, 0, 1), value: new Uint8Array(6) }]
+    broker.logs.foreignBatch = await foreignBatch(1, { attributes: 0x30, producerId: 7n, producerEpoch: 0, records })
+    expect(deviations(await check(broker))).toEqual([])
+  })
+
   it('is not blamed for a transaction that is open', async () => {
     const broker = brokerWith('no-stable-offset')
     const open = await foreignBatch(1, { attributes: 0x10, producerId: 7n, producerEpoch: 0, baseSequence: 0 })
@@ -207,6 +235,14 @@ describe('safety', () => {
     },
   )
 
+  function expectPrivate(report: CheckReport) {
+    const text = JSON.stringify(report, (_key, value: unknown) =>
+      value instanceof Uint8Array ? Buffer.from(value).toString() : value,
+    )
+    expect(text).not.toContain(SECRET.slice(0, 9))
+    expect(report.owner).not.toBe('own')
+  }
+
   const LEAKS: [string, string | Tamper][] = [
     ['ignores the offset', 'ignores-offset'],
     ['writes a wrong size', inApi('Fetch', (bytes) => withSize(bytes, 4))],
@@ -215,6 +251,9 @@ describe('safety', () => {
       inApi('Fetch', (bytes) => withSize(Buffer.concat([bytes.subarray(0, 8), bytes.subarray(12)]))),
     ],
     ['cuts its response', inApi('Fetch', (bytes) => withoutTail(bytes, 9))],
+    ['counts no topics', zeroed(FETCH.topicCount)],
+    ['counts no partitions', zeroed(FETCH.partitionCount)],
+    ['leaves the length of the records 0', zeroed(FETCH.recordsLength)],
   ]
   it.each(LEAKS)('the report has no record of others if the broker %s', async (_, mistake) => {
     const broker = brokerWith(mistake)
@@ -222,12 +261,17 @@ describe('safety', () => {
     Object.defineProperty(broker.logs, 'foreignBatch', { get: () => (broker.asked.has('Fetch') ? batch : undefined) })
     const report = await check(broker)
     expect(deviations(report).map(({ id }) => id)).toContain('fetch')
-    const text = JSON.stringify(report, (_key, value: unknown) =>
-      value instanceof Uint8Array ? Buffer.from(value).toString() : value,
-    )
-    expect(text).not.toContain(SECRET.slice(0, 9))
-    expect(report.owner).not.toBe('own')
+    expectPrivate(report)
   })
+
+  it.each([0, 4, 30, 200])(
+    'the report has no old bytes that follow a Fetch response (%i zeros first)',
+    async (zeros) => {
+      const tail = Buffer.concat([Buffer.alloc(zeros), Buffer.from(SECRET)])
+      expectPrivate(await check(brokerWith(inApi('Fetch', (bytes) => withSize(Buffer.concat([bytes, tail]))))))
+      expectPrivate(await check(brokerWith(inApi('Fetch', (bytes) => Buffer.concat([bytes, tail])))))
+    },
+  )
 
   it.each(LEAKS.slice(0, 3))('its own records are shown if the broker %s', async (_, mistake) =>
     expect(deviations(await check(brokerWith(mistake)))[0]).toMatchObject({ exchange: { owner: 'own' } }),

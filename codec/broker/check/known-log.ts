@@ -8,7 +8,7 @@ import type { RecordBatch, RecordHeader } from '../../records/value.ts'
 import { listBatches, listRecords, type PlainRecord } from '../../records/walk-records.ts'
 import type { Field } from '../../rules/field.ts'
 import { contentOf } from '../../rules/response/breach.ts'
-import { type Causes, fail } from './outcomes.ts'
+import { type Causes, explainInt64, fail, findCause } from './outcomes.ts'
 
 export interface WrittenRecord {
   readonly key: Uint8Array | null
@@ -171,7 +171,7 @@ export class KnownLog {
         const wanted = expected.get(offset)
         const part = wanted && this.#findChangedPart(record, wanted)
         if (part !== undefined)
-          fail(`The record at offset ${offset} has not the ${part} that was produced.`, { at: field })
+          fail(`The record at offset ${offset} does not have the ${part} that was produced.`, { at: field })
         next = offset + 1
       }
     const [start, last] = [first.field.number, Number(first.records.at(-1)?.offset)]
@@ -179,8 +179,8 @@ export class KnownLog {
       fail(`The first batch ends at offset ${last}, before the fetch offset ${from}.`, {
         at: first.field,
         cause:
-          last === from - 1 && start > 0
-            ? 'The search for the batch is off by one.'
+          last === from - 1
+            ? `The search for the batch is off by one${start === 0 ? ', or FetchOffset is ignored' : ''}.`
             : 'FetchOffset is ignored: the response starts at the beginning of the log.',
       })
     return next
@@ -200,7 +200,8 @@ export class KnownLog {
         cause:
           field.number === 0 && place.base > 1
             ? 'The batch still has the baseOffset 0 of the producer. Write the assigned offset into it.'
-            : 'BaseOffset of the Produce response and baseOffset of the stored batch must be equal.',
+            : (findCause(explainInt64(place.base), field.number) ??
+              'BaseOffset of the Produce response and baseOffset of the stored batch must be equal.'),
       })
   }
 

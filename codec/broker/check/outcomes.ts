@@ -55,14 +55,25 @@ export const blame =
 /** Wrong values, each with the mistake that gives it. The first that fits is told. */
 export type Causes = readonly (readonly [wrong: number | undefined, cause: string])[]
 
-const findCause = (causes: Causes, value: number): string | undefined => causes.find(([wrong]) => wrong === value)?.[1]
+export const findCause = (causes: Causes, value: number): string | undefined =>
+  causes.find(([wrong]) => wrong === value)?.[1]
+
+/** The wrong values of an int64 that is written in the wrong way. */
+export function explainInt64(wanted: number): Causes {
+  const view = new DataView(new ArrayBuffer(8))
+  view.setBigInt64(0, BigInt(wanted), true)
+  return [
+    [Number(view.getBigInt64(0)), 'It is little-endian. Kafka is big-endian.'],
+    [wanted * 2 ** 32, 'It is written as an int32, into the first four bytes of an int64.'],
+  ]
+}
 
 /** Holds if this version lacks the field. */
 export function expectNumber(field: Field, wanted: number, causes: Causes = []): void {
   if (!exists(field) || field.number === wanted) return
   fail(`${field.name} is ${show(field)}, but should be ${wanted}.`, {
     at: field,
-    cause: findCause(causes, field.number),
+    cause: findCause([...causes, ...explainInt64(wanted)], field.number),
   })
 }
 
@@ -85,11 +96,15 @@ const OBSTACLES: Readonly<Record<string, string>> = {
 
 const showError = (code: number): string => (code === 0 ? '0 (no error)' : `${code} (${errorName(code)})`)
 
+export function skipIfRefused(struct: Field): void {
+  const name = errorName(struct.get('ErrorCode').number)
+  if (name in OBSTACLES) skip(`${OBSTACLES[name]!}: ${name}`)
+}
+
 function expectCode(struct: Field, wanted: number, causes: Causes): void {
   const field = struct.get('ErrorCode')
   if (!exists(field) || field.number === wanted) return
-  const name = errorName(field.number)
-  if (name in OBSTACLES) skip(`${OBSTACLES[name]!}: ${name}`)
+  skipIfRefused(struct)
   fail(`ErrorCode is ${showError(field.number)}, but should be ${showError(wanted)}.`, {
     at: field,
     cause: findCause(causes, field.number),

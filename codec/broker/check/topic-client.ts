@@ -1,9 +1,9 @@
 /** Writes to and reads from the topic, and compares each response with the known log. */
 import { ERROR } from '../../catalog/api-keys.ts'
 import type { Field } from '../../rules/field.ts'
-import { exists } from '../../rules/response/breach.ts'
+import { exists, show } from '../../rules/response/breach.ts'
 import { type BatchOptions, type FetchedBatch, type KnownLog, listFetched, type WrittenBatch } from './known-log.ts'
-import { type Causes, expectNumber, expectOk, findPartition, skip } from './outcomes.ts'
+import { type Causes, expectNumber, expectOk, fail, findPartition, skip, skipIfRefused } from './outcomes.ts'
 import type { Body } from './requests.ts'
 import type { CallOptions, Session } from './session.ts'
 
@@ -90,6 +90,11 @@ export class TopicClient {
       const result = findPartition(reply.get('Responses'), partition)
       expectOk(result, VALID_BATCH)
       const [offset, end] = [result.get('BaseOffset'), ends[i]]
+      if (Math.abs(offset.number) > Number.MAX_SAFE_INTEGER)
+        fail(`BaseOffset is ${show(offset)}, which no log reaches.`, {
+          at: offset,
+          cause: 'Possible cause: It is little-endian. Kafka is big-endian.',
+        })
       if (end !== undefined)
         await this.expectOffset(offset, partition, end, log.explainBaseOffset(partition, end, batch))
       log.acknowledge(partition, batch, offset.number)
@@ -190,6 +195,8 @@ export class TopicClient {
     if (!this.session.apis.has('Fetch')) return []
     const options = { maxWaitMs: REPLICATION_MS, partitionMaxBytes: 1 }
     const result = await this.session.aside(() => this.fetch(partition, offset, options))
-    return result ? listFetched(result) : []
+    if (!result) return []
+    skipIfRefused(result)
+    return listFetched(result)
   }
 }

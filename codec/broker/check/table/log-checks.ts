@@ -73,7 +73,7 @@ export const LOG_CHECKS: readonly Check[] = [
     after: ['topic'],
     unless: ['offsets'],
     api: 'ListOffsets',
-    async run({ topic }, version) {
+    async run({ topic, passed }, version) {
       const earliest = await topic.listOffset(topic.first, EARLIEST, { version })
       const latest = await topic.listOffset(topic.first, LATEST, { version })
       for (const result of [earliest, latest]) expectOk(result)
@@ -90,6 +90,12 @@ export const LOG_CHECKS: readonly Check[] = [
                 : undefined,
         })
       await topic.expectEnd(end, topic.first)
+      // Only `produce` has written before it, so no record of others is read.
+      const isOwnLog = stored === start.number + 1
+      if (isOwnLog && passed.has('fetch'))
+        expectOk(await topic.fetch(topic.first, start.number), [
+          [ERROR.OFFSET_OUT_OF_RANGE, 'The start of the log is in range: a new consumer reads from there.'],
+        ])
     },
   },
   {
@@ -200,7 +206,7 @@ export const LOG_CHECKS: readonly Check[] = [
     id: 'partitions',
     expected: 'Each partition has its own log and offsets, also within one request.',
     after: ['fetch'],
-    async run({ session, topic }) {
+    async run({ session, topic, passed }) {
       const { first, second } = topic
       const end = await topic.findEnd()
       await topic.produce([[second, await topic.makeBatch(2)]])
@@ -222,6 +228,13 @@ export const LOG_CHECKS: readonly Check[] = [
         // A broker may leave a partition to the next Fetch.
         if (listFetched(result).length > 0) await topic.expectFetched(result, partition, offset)
         else await topic.readBack(partition, offset, offset)
+      }
+      if (!passed.has('list-offsets')) return
+      const latest = (await topic.listOffsets([first, second], LATEST)).get('Topics')
+      for (const partition of [first, second]) {
+        const result = findPartition(latest, partition)
+        expectOk(result)
+        await topic.expectEnd(result.get('Offset'), partition)
       }
     },
   },
