@@ -25,7 +25,7 @@ Without --allow-writes, it writes and creates nothing.
 Options:
 ${columns([
   ['--topic NAME', 'also check reading this topic'],
-  ['--allow-writes', 'also write to the topic, and create it if needed. Use a scratch topic: the records stay'],
+  ['--allow-writes', 'also write to the topic, which the broker may create. Use a scratch topic: the records stay'],
   ['--skip ID,...', 'leave out these checks, and those that depend on them'],
   ['--fail-on warning', 'exit with status 1 after a warning too'],
   ['--save FILE', 'write all connections as pcapng, without their logins'],

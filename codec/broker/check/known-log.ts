@@ -201,7 +201,7 @@ export class KnownLog {
           field.number === 0 && place.base > 1
             ? 'The batch still has the baseOffset 0 of the producer. Write the assigned offset into it.'
             : (findCause(explainInt64(place.base), field.number) ??
-              'BaseOffset of the Produce response and baseOffset of the stored batch must be equal.'),
+              'Write the offset that Produce assigned into the baseOffset of the stored batch.'),
       })
   }
 
