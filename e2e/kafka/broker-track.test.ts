@@ -1,8 +1,7 @@
 /** The track "Write a broker" against a real one: given the topic that the stages ask for, each of its responses passes. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { findResponseMistake, readResponse } from '../../app/pages/exercises/check-response.ts'
-import { TOPIC } from '../../app/pages/exercises/response-rules.ts'
-import { sentBytes, STAGES, type Stage } from '../../app/pages/exercises/stages.ts'
+import { sentBytes, STAGES, type Stage, TOPIC } from '../../app/pages/exercises/stages.ts'
 import { decodeFrame, encodeFrame, getApi, type Value } from '../../codec/index.ts'
 import { sendFrame } from './send-frame.ts'
 import { startKafka } from '../../scripts/kafka/brokers.mjs'

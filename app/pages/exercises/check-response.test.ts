@@ -88,7 +88,7 @@ describe.each(STAGES)('$title', (stage) => {
     expect((await check(stage, text))?.cause).toMatch(cause)
   })
 
-  if (!stage.rules) return
+  if (stage.check === 'frame') return
   it('never accepts a truncated body, and gives no bytes away', async () => {
     for (const length of [0, 2, 6, hex.length - 18]) {
       const mistake = await check(stage, frameOf(stage, hex.slice(16, 16 + length)))

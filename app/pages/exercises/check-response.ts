@@ -1,9 +1,7 @@
 /** Reads the response that a learner pastes, and checks it against a stage. */
 import {
   API,
-  checkResponse,
   decodeAs,
-  decodeFrame,
   diagnose,
   formatInputProblem,
   formatQuantity,
@@ -12,9 +10,9 @@ import {
   parseInput,
   preferJoinedFields,
   sameBytes,
-  type Layout,
   parseTypedHex,
 } from '../../../codec/index.ts'
+import { loadCode } from '../../ui/load-code.ts'
 import {
   describeField,
   describeLocation,
@@ -23,8 +21,7 @@ import {
   listFaults,
   type SolutionMistake,
 } from './mistake.ts'
-import { ResponseFields } from './response-rules.ts'
-import { sentBytes, type Stage } from './stages.ts'
+import { sentBytes, type Stage, TOPIC } from './stages.ts'
 
 const SIZE_BYTES = 4
 /** The length of a response's size and correlation id. */
@@ -40,8 +37,8 @@ export interface PastedResponse {
   readonly caveat?: string
 }
 
-const int32At = (bytes: Uint8Array, offset: number, isLittleEndian = false): number =>
-  new DataView(bytes.buffer, bytes.byteOffset).getInt32(offset, isLittleEndian)
+const int32At = (bytes: Uint8Array, offset: number): number =>
+  new DataView(bytes.buffer, bytes.byteOffset).getInt32(offset)
 
 /** Splits bytes by their size prefixes. Returns no frames unless all of them are complete. */
 function splitFrames(bytes: Uint8Array): Uint8Array[] {
@@ -90,39 +87,6 @@ export function readResponse(stage: Stage, text: string): PastedResponse {
   }
 }
 
-/** The size and the correlation id are known without decoding, so they are checked first, and with certainty. */
-function checkHead(stage: Stage, bytes: Uint8Array): SolutionMistake | undefined {
-  const { correlationId, request, unanswered } = stage
-  if (bytes.length === 0) return { cause: 'Paste your program’s response first.' }
-  if (isSent(stage, bytes)) return { cause: 'That is the request. Paste your program’s response instead.' }
-  const atSize = (cause: string): SolutionMistake => ({ cause, location: describeLocation('size', 0) })
-  const atId = (cause: string): SolutionMistake => ({
-    cause,
-    location: describeLocation('header.correlationId', SIZE_BYTES),
-  })
-  if (bytes.length >= SIZE_BYTES && int32At(bytes, 0) === correlationId)
-    return atSize('The size is missing. Every frame starts with its size.')
-  if (bytes.length < HEAD_BYTES) return atSize('The response is too short for a size and a correlation id.')
-  const id = int32At(bytes, SIZE_BYTES)
-  if (id === unanswered?.correlationId)
-    return atId('That is a response to the first request. With Acks 0, a broker sends no response.')
-  const rest = bytes.length - SIZE_BYTES
-  const size = int32At(bytes, 0)
-  if (size === bytes.length)
-    return atSize('The size is 4 too large, as if it counts itself. It must count only the bytes after it.')
-  if (size !== rest && int32At(bytes, 0, true) === rest)
-    return atSize('The size is little-endian. Kafka is big-endian.')
-  if (size === rest - 1 && bytes.at(-1) === 0x0a)
-    return { cause: 'A newline follows the frame.', location: describeLocation('', bytes.length - 1) }
-  if (size !== rest) return atSize('The size is not the number of bytes that follow it.')
-  if (id === correlationId) return undefined
-  if (int32At(bytes, SIZE_BYTES, true) === correlationId)
-    return atId('The correlation id is little-endian. Kafka is big-endian.')
-  if (id === int32At(request, SIZE_BYTES))
-    return atId('That is the request’s API key and version. A response header has neither.')
-  return atId('The correlation id is not that of this request. Copy it from the request’s header.')
-}
-
 /**
  * Whether the bytes are a valid ApiVersions response of a later version: v1 added the throttle time, and v3 is
  * flexible.
@@ -130,21 +94,15 @@ function checkHead(stage: Stage, bytes: Uint8Array): SolutionMistake | undefined
 const fitsNewerVersion = ({ spec }: Stage, bytes: Uint8Array): boolean =>
   [1, 3].some((version) => listFaults(decodeAs(bytes, { ...spec, version })).length === 0)
 
-/** The first broken rule: of any response, or else of the stage's task. `layouts` are the frame and its opened batches. */
-function findFault({ request, rules }: Stage, layouts: readonly Layout[]) {
-  // Nothing else writes to the learner's log, so a race explains nothing.
-  const [mismatch] = checkResponse(layouts[0]!, decodeFrame(request), { races: 'report' })
-  const general = mismatch && ([mismatch.path, `${mismatch.title} ${mismatch.rule}`] as const)
-  if (mismatch?.kind === 'mirror') return general
-  const [own] = rules!(new ResponseFields(layouts))
-  // A missing error code makes the placeholders beside it look wrong, so it comes first.
-  return own?.[0].endsWith('.ErrorCode') ? own : (general ?? own)
-}
-
 /** What is wrong with a response; undefined if it is correct. */
 export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Promise<SolutionMistake | undefined> {
-  const mistake = checkHead(stage, bytes)
-  if (mistake || !stage.rules) return mistake
+  if (bytes.length === 0) return { cause: 'Paste your program’s response first.' }
+  if (isSent(stage, bytes)) return { cause: 'That is the request. Paste your program’s response instead.' }
+  const { findBrokenRule, findHeadFault } = await loadCode(() => import('./stage-table.ts'))
+  const { check, request, unanswered } = stage
+  const head = findHeadFault(bytes, request, unanswered?.request)
+  if (head) return { cause: head.rule, location: describeLocation(head.path, head.start) }
+  if (check === 'frame') return undefined
   if (bytes.length === HEAD_BYTES)
     return {
       cause: 'The response ends after the correlation id, but this stage needs a body.',
@@ -162,30 +120,15 @@ export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Prom
   const layouts = await openAllCompressed(layout)
   const [inner] = layouts.flatMap(listFaults)
   if (inner) return explainProblem(inner, layout)
-  const fault = findFault(stage, layouts)
-  if (!fault) return undefined
-  const location = describeField(layout, fault[0])
-  if (passesByteSwapped(stage, layout))
-    return { cause: 'Likely cause: little-endian numbers. Kafka is big-endian.', location }
-  return { cause: fault[1], location }
+  const broken = findBrokenRule({ ...stage, check, topic: TOPIC }, layouts[0]!)
+  return broken && { cause: broken.rule, location: describeField(layout, broken.path) }
 }
 
-/**
- * Whether the response would pass if all its integers, or those of one type, were byte-swapped. In flexible versions a
- * little-endian response still decodes, so only the stage's rules reveal it.
- */
-function passesByteSwapped(stage: Stage, layout: Layout): boolean {
-  return [/^int16$/, /^int32$/, /^int64$/, /^int(?:16|32|64)$/].some((type) => {
-    const bytes = Uint8Array.from(layout.bytes)
-    const rows = [...Array(layout.rowCount).keys()].filter(
-      (row) => layout.shape(row).region === 'response' && type.test(layout.shape(row).code),
-    )
-    for (const row of rows) bytes.subarray(layout.start(row), layout.end(row)).reverse()
-    const swapped = decodeAs(bytes, stage.spec)
-    if (listFaults(swapped).length > 0 || rows.some((row) => swapped.row(layout.path(row)) < 0)) return false
-    // Swapping makes a correct number huge, which can satisfy a rule too. So most numbers must have become smaller.
-    const sizeIn = (one: Layout, row: number): number => Math.abs(Number(one.value(one.row(layout.path(row)))))
-    const shrunkBalance = rows.reduce((sum, row) => sum + Math.sign(sizeIn(layout, row) - sizeIn(swapped, row)), 0)
-    return shrunkBalance > 0 && findFault(stage, [swapped]) === undefined
-  })
+/** The same for a pasted text. A stage's page and the check of all stages both tell this. */
+export async function findAnswerMistake(
+  stage: Stage,
+  { bytes, problem, caveat }: PastedResponse,
+): Promise<SolutionMistake | undefined> {
+  const mistake = problem === undefined ? await findResponseMistake(stage, bytes) : { cause: problem }
+  return mistake && caveat !== undefined ? { ...mistake, cause: `${mistake.cause} ${caveat}` } : mistake
 }

@@ -21,6 +21,7 @@ import { PaneView } from '../../features/pane/pane-view.ts'
 import { useKeyLabel } from '../../ui/keys.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { buildFrame, extractHex, findGapOffset, findMistake, REQUEST_SPEC, widenGap, withoutGap } from './check.ts'
+import { BeyondTrack, CheckAll } from './check-all.tsx'
 import { EXERCISE_PAGES, EXERCISES, findUnitOf, type Exercise } from './exercises.ts'
 import { GapFigure } from './gap-figure.tsx'
 import type { SolutionMistake } from './mistake.ts'
@@ -107,19 +108,23 @@ function Tick({ id }: { readonly id: string }) {
 
 function Index({ page }: { readonly page: ArticleInfo }) {
   const units = page === TRACK ? unitsOfKind('stages', 'project') : unitsOfKind('exercises', 'stages', 'project')
+  const isHydrated = useIsHydrated()
   return (
-    <div className="prose">
-      <p>
-        {page.about} New to the protocol? Start with <a href={lessonHref()}>the course</a>.
-      </p>
-      {units.map((unit) => (
-        <Fragment key={unit.id}>
-          <h2>{unit.name}</h2>
-          {page !== TRACK && <UnitPlace unit={unit} />}
-          <UnitIndex unit={unit} />
-        </Fragment>
-      ))}
-    </div>
+    <>
+      <div className="prose">
+        <p>
+          {page.about} New to the protocol? Start with <a href={lessonHref()}>the course</a>.
+        </p>
+        {units.map((unit) => (
+          <Fragment key={unit.id}>
+            <h2>{unit.name}</h2>
+            {page !== TRACK && <UnitPlace unit={unit} />}
+            <UnitIndex unit={unit} />
+          </Fragment>
+        ))}
+      </div>
+      {isHydrated && page === TRACK && <CheckAll />}
+    </>
   )
 }
 
@@ -139,7 +144,7 @@ function Task({ page }: { readonly page: Exercise | Stage }) {
             <Prose text={text} />
           </p>
         ))}
-        {'request' in page && page.rules && <GrammarLink stage={page} />}
+        {'request' in page && page.check !== 'frame' && <GrammarLink stage={page} />}
       </div>
       <details className="exercise-hint">
         <summary>Hint</summary>
@@ -147,6 +152,7 @@ function Task({ page }: { readonly page: Exercise | Stage }) {
       </details>
       {isHydrated && ('request' in page ? <StageAttempt stage={page} /> : <Attempt original={page} />)}
       <p className="exercise-no-script">The exercises need JavaScript to check your solution.</p>
+      {page === STAGES.at(-1) && <BeyondTrack />}
       {isHydrated && page.id === pagesOf(unit).at(-1) && <UnitEnd unit={unit} />}
     </>
   )

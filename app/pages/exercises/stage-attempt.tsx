@@ -1,6 +1,6 @@
 /** A stage of the broker track: the request to send, the box for the response, and both frames in a pane. */
 import { useEffect, useMemo, useState } from 'react'
-import { bytesToText, hexEncode, sameBytes, textInBytes } from '../../../codec/index.ts'
+import { hexEncode, sameBytes, textInBytes } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
@@ -19,12 +19,13 @@ import { bytesHref } from '../../viewer/copy/copy-forms.ts'
 import { hasCauses, useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { FramesLegend } from '../../viewer/legend.tsx'
 import { REQUEST_SPEC } from './check.ts'
-import { findResponseMistake, HEAD_BYTES, readResponse } from './check-response.ts'
+import { findAnswerMistake, HEAD_BYTES, readResponse } from './check-response.ts'
 import type { SolutionMistake } from './mistake.ts'
 import { MAX_ANSWER_LENGTH, readProgress, saveAnswer } from './progress.ts'
 import { ExerciseResult } from './result.tsx'
 import { ShareAttempt } from './share-attempt.tsx'
 import { sentBytes, type Stage } from './stages.ts'
+import { buildStageCommand, readPort } from './track-run.ts'
 
 /** Keeps the pasted text and the response in the pane in sync, and stores the answer. */
 function useResponse(stage: Stage) {
@@ -66,7 +67,7 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
   const hasBody = bytes.length > HEAD_BYTES
   // Causes and fix give the solution away, so they are the last hint. The first stage's body is not checked.
   const [isRevealed, setRevealed] = useState(false)
-  const isDiagnosed = isRevealed && stage.rules !== undefined
+  const isDiagnosed = isRevealed && stage.check !== 'frame'
   const frames = useVerdicts(
     useMemo(() => {
       const toFrame = (name: string, shown = request): PaneFrame => ({
@@ -84,8 +85,8 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
   const [checked, setChecked] = useState<{ readonly text: string; readonly mistake: SolutionMistake | undefined }>()
   useEffect(() => selectionStore.getState().clear, [])
   const check = async (): Promise<void> => {
-    const mistake = problem === undefined ? await findResponseMistake(stage, bytes) : { cause: problem }
-    setChecked({ text, mistake: mistake && caveat ? { ...mistake, cause: `${mistake.cause} ${caveat}` } : mistake })
+    const mistake = await findAnswerMistake(stage, { bytes, problem, caveat })
+    setChecked({ text, mistake })
     setCurrent(1)
     if (!mistake) markSolved(stage.id)
   }
@@ -110,7 +111,7 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
             Download {requests}
           </Button>
         </p>
-        <CopiedLine what="The command" text={bytesToText(sentBytes(stage), 'printf')} />
+        <CopiedLine what="The command" text={buildStageCommand(stage, readPort())} />
       </div>
       <label className="exercise-hex">
         <Phrase>Paste your program’s response in hex, as a dump or as a byte literal.</Phrase>

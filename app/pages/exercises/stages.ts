@@ -1,9 +1,16 @@
-/** The track "Write a broker", as data: for each stage a request, the rules for its response, and one correct response. */
-import { API, encodeFrame, type FrameSpec, type Value, parseTypedHex } from '../../../codec/index.ts'
+/** The track "Write a broker", as data: for each stage a request, a row of the broker check's table, and one correct response. */
+import {
+  API,
+  encodeFrame,
+  type FrameSpec,
+  type PastedExchange,
+  type Value,
+  parseTypedHex,
+  utf8Encode,
+} from '../../../codec/index.ts'
 import { getUnit, STAGE_NAMES } from '../../text/course.ts'
 import type { ArticleInfo } from '../../text/reference/articles.ts'
 import { BATCH_BYTES, LONG_BATCH_BYTES, RECORD } from './batch.ts'
-import * as rules from './response-rules.ts'
 
 export interface Stage extends ArticleInfo {
   /** Paragraphs: why a client sends the request, and what to respond. */
@@ -15,8 +22,10 @@ export interface Stage extends ArticleInfo {
   readonly unanswered?: Pick<Stage, 'request' | 'correlationId'>
   /** How the response is decoded. */
   readonly spec: FrameSpec
-  /** Without rules, only the size and the correlation id are checked. */
-  readonly rules?: rules.ResponseRules
+  /** The row whose expectations the response must meet. `frame` has only the size and the correlation id. */
+  readonly check: PastedExchange['check'] | 'frame'
+  /** What the earlier stages guarantee of the partitions. */
+  readonly logs?: PastedExchange['logs']
   readonly solution: Uint8Array
 }
 
@@ -48,7 +57,19 @@ function unsupportedExchange(correlationId: number) {
   return { ...buildExchange(API.ApiVersions, 0, correlationId, {}, { errorCode: 35, apiKeys: API_KEYS }), request }
 }
 
-const { INNER_OFFSET, TOPIC, UNKNOWN_TOPIC } = rules
+export const TOPIC = 'orders'
+const UNKNOWN_TOPIC = 'missing'
+/** Stage 9 appends four records, so the log has this offset. Its second batch starts before it, also after stage 6. */
+const INNER_OFFSET = 3
+const WITH_RECORD = {
+  minEnd: 1,
+  isQuiet: true,
+  records: new Map([[0, { key: utf8Encode(RECORD.key), value: utf8Encode(RECORD.value) }]]),
+  whyFilled:
+    'If your broker has lost its records in a restart, send it the Produce requests of the earlier stages again.',
+}
+const FILLED = { ...WITH_RECORD, minEnd: INNER_OFFSET + 1 }
+const EMPTY = { isEmpty: true }
 const REQUESTED_TOPICS = [{ name: UNKNOWN_TOPIC }, { name: TOPIC }]
 const PARTITION = { partitionIndex: 0, leaderId: 1, replicaNodes: [1], isrNodes: [1] }
 const MISSING = { errorCode: 3, name: UNKNOWN_TOPIC }
@@ -124,6 +145,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     hint: 'Read the size from the first four bytes, and then read that many more bytes. In the [header](headers/#request), the correlation id follows two int16 fields. The size of your response counts only the bytes after it.',
     ...buildExchange(API.ApiVersions, 4, 0x1a2b3c4d, SOFTWARE, {}),
     solution: parseTypedHex('00000004 1a2b3c4d')!,
+    check: 'frame',
   },
   {
     id: 'broker-unsupported-version',
@@ -134,7 +156,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     ],
     hint: 'A v0 body is an int16 error code and an array with an int32 count. Each element has three int16 fields: API key, lowest version and highest version. There is no throttle time and no tag buffer.',
     ...unsupportedExchange(0x2b3c4d5e),
-    rules: rules.checkUnsupportedVersion,
+    check: 'unsupported-version',
   },
   {
     id: 'broker-api-versions',
@@ -145,7 +167,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     ],
     hint: 'The list of APIs is a [compact array](types/#COMPACT_ARRAY). Each element ends with a [tag buffer](types/#TAG_BUFFER). After the array come the throttle time, which can be 0, and the tag buffer of the body. ApiVersions is the only API whose [response header](headers/#response) never has a tag buffer.',
     ...buildExchange(API.ApiVersions, 4, 0x3c4d5e6f, SOFTWARE, { apiKeys: API_KEYS }),
-    rules: rules.checkApiVersions,
+    check: 'api-versions',
   },
   {
     id: 'broker-metadata',
@@ -156,7 +178,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     ],
     hint: 'In stages 4 to 7, the [response header](headers/#response) ends with a tag buffer. An unknown topic is listed too, with the [error](errors/) UNKNOWN_TOPIC_OR_PARTITION, which is 3, and no partitions. List the leader in ReplicaNodes and in IsrNodes too.',
     ...metadataExchange(12, 0x4d5e6f70, TOPICS),
-    rules: rules.checkTopics,
+    check: 'topic',
   },
   {
     id: 'broker-describe-topic-partitions',
@@ -167,7 +189,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     ],
     hint: 'A topic id is a [UUID](types/#UUID) of 16 bytes. For an unknown topic, all 16 bytes are zero. Your response is the last page, so NextCursor is null.',
     ...buildExchange(API.DescribeTopicPartitions, 0, 0x5e6f7081, { topics: REQUESTED_TOPICS }, { topics: TOPICS }),
-    rules: rules.checkDescribeTopicPartitions,
+    check: 'describe',
   },
   {
     id: 'broker-produce',
@@ -184,7 +206,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       produceRequest(-1, BATCH_BYTES),
       produceResponse({ baseOffset: 0n, logStartOffset: 0n }),
     ),
-    rules: rules.checkProduce,
+    check: 'produce',
   },
   {
     id: 'broker-fetch',
@@ -195,7 +217,8 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     ],
     hint: 'The field Records starts with a compact length that counts bytes, and the [batches](record-batch/#batch) follow. You can change a batch’s base offset and keep its CRC, which does not cover that field. PreferredReadReplica is -1 unless the consumer should fetch from another broker.',
     ...fetchExchange(12, 0x708192a3, { fetchOffset: 0n, highWatermark: 1n, records: BATCH_BYTES }),
-    rules: rules.checkFetch,
+    check: 'fetch',
+    logs: [WITH_RECORD],
   },
   {
     id: 'broker-metadata-v4',
@@ -207,7 +230,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     ],
     hint: 'This version is [classic](/learn/classic/): a string has an int16 length, an array has an int32 count, and -1 means null. There are no tag buffers, not even in the headers.',
     ...metadataExchange(4, 0x18293a4b, CLASSIC_TOPICS),
-    rules: rules.checkTopics,
+    check: 'topic',
   },
   {
     id: 'broker-produce-v3',
@@ -226,7 +249,8 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       produceRequest(-1, LONG_BATCH_BYTES),
       produceResponse({ baseOffset: LONG_BATCH_OFFSET }),
     ),
-    rules: rules.checkSecondProduce,
+    check: 'acks-0',
+    logs: [WITH_RECORD],
   },
   {
     id: 'broker-fetch-v4',
@@ -237,7 +261,8 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     ],
     hint: 'The field Records now has an int32 length. Without transactions, the [last stable offset](glossary/#last-stable-offset) equals the high watermark, and AbortedTransactions is empty or null.',
     ...fetchExchange(4, 0x3a4b5c6d, { fetchOffset: 0n, highWatermark: LOG_END, records: BATCH_BYTES }),
-    rules: rules.checkLongerFetch,
+    check: 'fetch',
+    logs: [FILLED],
   },
   {
     id: 'broker-offsets',
@@ -254,7 +279,8 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       { fetchOffset: BigInt(INNER_OFFSET), highWatermark: LOG_END, records: STORED_LONG_BATCH },
       { fetchOffset: 0n, highWatermark: 0n, records: new Uint8Array() },
     ),
-    rules: rules.checkInnerFetch,
+    check: 'mid-batch',
+    logs: [FILLED, EMPTY],
   },
   {
     id: 'broker-list-offsets',
@@ -280,7 +306,8 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
         ],
       },
     ),
-    rules: rules.checkListOffsets,
+    check: 'list-offsets',
+    logs: [FILLED, EMPTY],
   },
   {
     id: 'broker-init-producer-id',
@@ -297,7 +324,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       { transactionalId: null, transactionTimeoutMs: 60_000 },
       { producerId: 1000n },
     ),
-    rules: rules.checkInitProducerId,
+    check: 'producer-id',
   },
 ]
 

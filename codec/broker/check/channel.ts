@@ -106,7 +106,9 @@ export class Channel {
     this.#length = 0
     this.#receive(bytes.subarray(response.length))
     const wrongId = findIdFault(response, request, this.#sent)
-    if (wrongId) throw wrongId.with({ exchange: { request: request.bytes, response } })
+    // The bytes decode only beside the request that they respond to.
+    const answered = this.#sent.find(({ id }) => id === int32At(response, SIZE_BYTES)) ?? request
+    if (wrongId) throw wrongId.with({ exchange: { request: answered.bytes, response } })
     return response
   }
 

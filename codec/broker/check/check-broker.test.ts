@@ -83,7 +83,7 @@ const MISTAKES: [string, 'failed' | 'warning', string | Tamper, string][] = [
   ['address', 'failed', 'wrong-port', 'localhost:9093'],
   ['client-id', 'failed', 'null-client-id', 'is null'],
   ['unknown-topic', 'failed', 'any-topic', 'does not exist'],
-  ['describe', 'failed', 'no-topic-id', 'no id'],
+  ['describe', 'failed', 'no-topic-id', 'needs a topic id'],
   ['produce', 'failed', 'plain-crc', 'CRC-32C'],
   ['produce', 'failed', inApi('Produce', (bytes) => withoutTail(bytes, 4)), 'ThrottleTimeMs'],
   ['offsets', 'failed', 'counts-batches', 'by one for each batch'],
@@ -213,6 +213,11 @@ describe('a sound broker', () => {
     expect(deviations(report)).toEqual([])
     expect(report.shortfall).toContain(words)
   })
+
+  it('does not succeed if all is skipped', async () =>
+    expect(
+      (await check(brokerWith(), { topic: undefined, allowsWrites: false, skipped: ['frame'] })).shortfall,
+    ).toBeDefined())
 
   it('succeeds if the user skips reading', async () => {
     const report = await check(brokerWith(), { skipped: ['fetch'] })

@@ -55,7 +55,7 @@ class CheckRun {
 
   async run(): Promise<CheckReport> {
     for (const [index, check] of BROKER_CHECKS.entries()) {
-      this.host.onStart?.(check.id, index, BROKER_CHECKS.length)
+      if (this.#halt === undefined) this.host.onStart?.(check.id, index, BROKER_CHECKS.length)
       const result = await this.#judge(check)
       this.#results.push(result)
       if (result.status === 'skipped') this.#reasons.set(check.id, result.reason)
@@ -164,6 +164,7 @@ class CheckRun {
     if (this.#halt === INTERRUPTED) return 'The check was interrupted.'
     if (this.#results.some(({ status }) => status === 'failed')) return undefined
     if (this.#halt !== undefined) return `The check could not go on: ${this.#halt}.`
+    if (this.#passed.size === 0) return 'No check has run.'
     if (topic === undefined) return undefined
     const proofs: Record<string, string> = allowsWrites ? { written: 'offsets', read: 'fetch' } : { read: 'log-end' }
     for (const [action, id] of Object.entries(proofs)) {

@@ -1,22 +1,17 @@
 /** The records that a check has written, and so what the broker must return. */
-import { sameBytes } from '../../bytes/byte-arrays.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { utf8Decode, utf8Encode } from '../../bytes/utf8.ts'
 import { BATCH_OFFSETS } from '../../records/batch-header.ts'
 import { encodeRecords } from '../../records/record-set.ts'
 import type { RecordBatch, RecordHeader } from '../../records/value.ts'
-import { listBatches, listRecords, type PlainRecord } from '../../records/walk-records.ts'
-import type { Field } from '../../rules/field.ts'
-import { contentOf } from '../../rules/response/breach.ts'
-import { type Causes, explainInt64, fail, findCause } from './outcomes.ts'
+import type { KnownRecord, LogKnowledge, RecordPlace } from './expectations/knowledge.ts'
+import type { Causes } from './outcomes.ts'
 
-export interface WrittenRecord {
-  readonly key: Uint8Array | null
-  readonly value: Uint8Array
+export interface WrittenRecord extends KnownRecord {
   readonly headers: readonly RecordHeader[]
   readonly timestamp: number
-  /** Known once the broker has acknowledged it. `base` is the offset of its batch. */
-  place?: { readonly partition: number; readonly offset: number; readonly base: number }
+  /** Known once the broker has acknowledged it. */
+  place?: RecordPlace
 }
 
 export interface WrittenBatch {
@@ -30,28 +25,8 @@ export interface BatchOptions extends Omit<RecordBatch, 'records'> {
   readonly hasKeys?: boolean
 }
 
-export interface FetchedBatch {
-  /** Its field `baseOffset`. */
-  readonly field: Field
-  readonly records: readonly PlainRecord[]
-  readonly isTransactional: boolean
-}
-
 /** The start of a value tells its record from all others. */
 const nameOf = (value: Uint8Array): string => utf8Decode(value.subarray(0, 48))
-
-/** The whole batches of a partition in a Fetch response. */
-export function listFetched(result: Field): FetchedBatch[] {
-  const set = result.get('Records')
-  const batches = [...listBatches(contentOf(set) ?? new Uint8Array())].filter(({ isTruncated }) => !isTruncated)
-  return batches.map((batch, i) => ({
-    field: set.elements[i]?.get('baseOffset') ?? set,
-    records: [...listRecords(batch, () => undefined)],
-    isTransactional: batch.transaction !== undefined,
-  }))
-}
-
-const sameOrNull = (a: Uint8Array | null, b: Uint8Array | null): boolean => (a && b ? sameBytes(a, b) : a === b)
 
 export class KnownLog {
   /** The offset that the next record must get, by partition. Absent if it is not known. */
@@ -147,70 +122,16 @@ export class KnownLog {
       .map(([other, end]) => [end, `That is the end of partition ${other}: the partitions share one log or counter.`])
   }
 
-  /** The records from `from` on must be those that were written there. Returns the offset after them. */
-  expectRecords(result: Field, partition: number, from: number, ifSkipped?: string): number {
-    const batches = listFetched(result)
-    const [first] = batches
-    if (!first)
-      fail(`No records at offset ${from} of partition ${partition}, where Produce stored one.`, {
-        at: result.get('Records'),
-        cause: ifSkipped,
-      })
-    const expected = new Map(this.recordsOf(partition).map((record) => [record.place!.offset, record]))
-    let next = from
-    for (const { field, records } of batches)
-      for (const record of records) {
-        const offset = Number(record.offset)
-        this.#expectPlace(record, partition, field)
-        if (offset < from) continue
-        if (offset > next && expected.has(next))
-          fail(`The records go on at offset ${offset}, so a consumer loses offset ${next}.`, {
-            at: field,
-            cause: ifSkipped ?? 'A batch is skipped.',
-          })
-        const wanted = expected.get(offset)
-        const part = wanted && this.#findChangedPart(record, wanted)
-        if (part !== undefined)
-          fail(`The record at offset ${offset} does not have the ${part} that was produced.`, { at: field })
-        next = offset + 1
-      }
-    const [start, last] = [first.field.number, Number(first.records.at(-1)?.offset)]
-    if (last < from || next === from)
-      fail(`The first batch ends at offset ${last}, before the fetch offset ${from}.`, {
-        at: first.field,
-        cause:
-          last === from - 1
-            ? `The search for the batch is off by one${start === 0 ? ', or FetchOffset is ignored' : ''}.`
-            : 'FetchOffset is ignored: the response starts at the beginning of the log.',
-      })
-    return next
-  }
-
-  #expectPlace(record: PlainRecord, partition: number, field: Field): void {
-    const place = this.find(record.value)?.place
-    if (!place) return
-    if (place.partition !== partition)
-      fail(`Partition ${partition} returns a record that was written to partition ${place.partition}.`, {
-        at: field,
-        cause: 'The partition index is ignored, or the partitions share one log.',
-      })
-    if (place.offset !== Number(record.offset))
-      fail(`The record that Produce acknowledged at offset ${place.offset} comes back at offset ${record.offset}.`, {
-        at: field,
-        cause:
-          field.number === 0 && place.base > 1
-            ? 'The batch still has the baseOffset 0 of the producer. Write the assigned offset into it.'
-            : (findCause(explainInt64(place.base), field.number) ??
-              'Write the offset that Produce assigned into the baseOffset of the stored batch.'),
-      })
-  }
-
-  #findChangedPart(came: PlainRecord, wanted: WrittenRecord): string | undefined {
-    if (!sameOrNull(came.value, wanted.value)) return 'value'
-    if (!sameOrNull(came.key, wanted.key)) return 'key'
-    const hasHeader = ({ key, value }: RecordHeader): boolean =>
-      came.headers.some((header) => header.key === key && sameOrNull(header.value, value))
-    if (!wanted.headers.every(hasHeader)) return 'headers'
-    return this.hasAppendTime || Number(came.timestamp) === wanted.timestamp ? undefined : 'timestamp'
+  /** Where a log ends is left out: another writer can move that. */
+  describe(partition: number, whyFilled?: string): LogKnowledge {
+    const toEntry = (record: WrittenRecord): [number, KnownRecord] => [
+      record.place!.offset,
+      this.hasAppendTime ? { ...record, timestamp: undefined } : record,
+    ]
+    return {
+      whyFilled,
+      records: new Map(this.recordsOf(partition).map(toEntry)),
+      placeOf: (value) => this.find(value)?.place,
+    }
   }
 }

@@ -52,11 +52,11 @@ export const blame =
     throw error instanceof Fault ? error.with({ cause }) : error
   }
 
-/** Wrong values, each with the mistake that gives it. The first that fits is told. */
+/** Wrong values, each with the mistake that gives it; undefined stands for any. The first that fits is told. */
 export type Causes = readonly (readonly [wrong: number | undefined, cause: string])[]
 
 export const findCause = (causes: Causes, value: number): string | undefined =>
-  causes.find(([wrong]) => wrong === value)?.[1]
+  causes.find(([wrong]) => (wrong ?? value) === value)?.[1]
 
 /** The wrong values of an int64 that is written in the wrong way. */
 export function explainInt64(wanted: number): Causes {
@@ -67,6 +67,8 @@ export function explainInt64(wanted: number): Causes {
     [wanted * 2 ** 32, 'It is written as an int32, into the first four bytes of an int64.'],
   ]
 }
+
+export const served = (subject: string): Causes => [[undefined, `${subject}, but the response has an error.`]]
 
 /** Holds if this version lacks the field. */
 export function expectNumber(field: Field, wanted: number, causes: Causes = []): void {
@@ -96,28 +98,28 @@ const OBSTACLES: Readonly<Record<string, string>> = {
 
 const showError = (code: number): string => (code === 0 ? '0 (no error)' : `${code} (${errorName(code)})`)
 
-export function skipIfRefused(struct: Field): void {
+export function skipIfRefused(struct: Field, cause?: Fault): void {
   const name = errorName(struct.get('ErrorCode').number)
-  if (name in OBSTACLES) skip(`${OBSTACLES[name]!}: ${name}`)
+  if (name in OBSTACLES) throw new Skip(`${OBSTACLES[name]!}: ${name}`, { cause })
 }
 
 function expectCode(struct: Field, wanted: number, causes: Causes): void {
   const field = struct.get('ErrorCode')
   if (!exists(field) || field.number === wanted) return
-  skipIfRefused(struct)
-  fail(`ErrorCode is ${showError(field.number)}, but should be ${showError(wanted)}.`, {
+  const fault = new Fault(`ErrorCode is ${showError(field.number)}, but should be ${showError(wanted)}.`, {
     at: field,
     cause: findCause(causes, field.number),
     // Another error than Kafka's still tells the client that something is wrong.
     isMild: wanted !== 0 && field.number !== 0,
   })
+  skipIfRefused(struct, fault)
+  throw fault
 }
 
 export const expectOk = (struct: Field, causes: Causes = []): void => expectCode(struct, 0, causes)
 
-/** `ifNone` is the cause if there is no error at all. */
-export const expectError = (struct: Field, name: keyof typeof ERROR, ifNone: string): void =>
-  expectCode(struct, ERROR[name], [[0, ifNone]])
+export const expectError = (struct: Field, name: keyof typeof ERROR, causes: Causes): void =>
+  expectCode(struct, ERROR[name], causes)
 
 export const findElement = (array: Field, key: string, value: unknown): Field | undefined =>
   array.elements.find((element) => element.get(key).value === value)

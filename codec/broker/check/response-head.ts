@@ -5,6 +5,8 @@ import { formatQuantity } from '../../bytes/quantities.ts'
 import { Fault } from './outcomes.ts'
 import type { SentRequest } from './requests.ts'
 
+type Asked = Pick<SentRequest, 'id' | 'bytes' | 'isUnanswered'>
+
 export const SIZE_BYTES = 4
 /** A size and a correlation id. */
 export const HEAD_BYTES = 8
@@ -26,15 +28,22 @@ export function findSizeCause(head: Uint8Array, length: number): string | undefi
   const [size, rest] = [int32At(head, 0), length - SIZE_BYTES]
   if (size === length) return 'The size counts itself. It must count only the bytes after it.'
   if (littleEndianAt(head, 0) === rest) return 'The size is little-endian. Kafka is big-endian.'
-  if (size === rest - 4) return 'The size leaves out the correlation id.'
+  if (size === rest - 4) return 'The size is not the number of bytes after it: it leaves out the correlation id.'
   return undefined
 }
 
 /** `isLast`: no other response is due after it, so further bytes are part of it. */
-export function findSizeFault(bytes: Uint8Array, { name, id }: SentRequest, isLast: boolean): Fault | undefined {
+export function findSizeFault(
+  bytes: Uint8Array,
+  { name, id }: Pick<SentRequest, 'name' | 'id'>,
+  isLast: boolean,
+): Fault | undefined {
   const details = { at: SIZE, key: 'size' }
   if (bytes.length >= SIZE_BYTES && int32At(bytes, 0) === id)
-    return new Fault('The response starts with the correlation id.', { ...details, cause: 'The size is missing.' })
+    return new Fault('The response starts with the correlation id.', {
+      ...details,
+      cause: 'The size is missing. Every frame starts with its size.',
+    })
   if (bytes.length < HEAD_BYTES)
     return new Fault(
       `The response to ${name} has ${formatQuantity(bytes.length, 'byte')}, too few for a size and a correlation id.`,
@@ -44,8 +53,9 @@ export function findSizeFault(bytes: Uint8Array, { name, id }: SentRequest, isLa
   const hasExcess = isLast && int32At(bytes, SIZE_BYTES) === id && rest > size
   if (isWholeFrame(bytes, bytes.length) && !hasExcess) return undefined
   const isCut = size > rest && rest >= MIN_PARTIAL_WRITE && size <= MAX_RESPONSE_BYTES
-  const cause =
-    findSizeCause(bytes, bytes.length) ?? (isCut ? 'One write to a socket may send only a part.' : undefined)
+  const hasNewline = size === rest - 1 && bytes.at(-1) === 0x0a
+  const otherCause = isCut ? 'One write to a socket may send only a part.' : undefined
+  const cause = findSizeCause(bytes, bytes.length) ?? (hasNewline ? 'A newline follows the frame.' : otherCause)
   const came =
     size > MAX_RESPONSE_BYTES && cause === undefined
       ? `The size of the response to ${name} is ${size}, over the limit of 64 MiB.`
@@ -54,7 +64,7 @@ export function findSizeFault(bytes: Uint8Array, { name, id }: SentRequest, isLa
 }
 
 /** `sent` are the requests of the same connection, in order. */
-export function findIdFault(bytes: Uint8Array, request: SentRequest, sent: readonly SentRequest[]): Fault | undefined {
+export function findIdFault(bytes: Uint8Array, request: Asked, sent: readonly Asked[]): Fault | undefined {
   const id = int32At(bytes, SIZE_BYTES)
   if (id === request.id) return undefined
   const came = `The correlation id is ${id}, but the request has ${request.id}.`
@@ -66,11 +76,11 @@ export function findIdFault(bytes: Uint8Array, request: SentRequest, sent: reado
   return withCause(explainId(bytes, request, other), 'correlation-id')
 }
 
-function explainId(bytes: Uint8Array, request: SentRequest, earlier: SentRequest | undefined): string {
+function explainId(bytes: Uint8Array, request: Asked, earlier: Asked | undefined): string {
   if (earlier) return 'That is the id of an earlier request of this connection.'
   if (littleEndianAt(bytes, SIZE_BYTES) === request.id)
     return 'The correlation id is little-endian. Kafka is big-endian.'
   if (int32At(bytes, SIZE_BYTES) === int32At(request.bytes, SIZE_BYTES))
     return 'That is the API key and the version. A response header has neither.'
-  return 'Copy all four bytes from the header of the request.'
+  return 'The correlation id is not that of this request. Copy all four bytes from the request’s header.'
 }

@@ -3,8 +3,9 @@ import { API, ERROR } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { findField } from '../../layout/find-field.ts'
 import type { Layout } from '../../layout/layout.ts'
-import type { Field } from '../../rules/field.ts'
+import { Field } from '../../rules/field.ts'
 import { Channel, INTERRUPTED } from './channel.ts'
+import { expectThrottle, type Warn } from './expectations/knowledge.ts'
 import { judgeResponse, type OwnRecords } from './judge-response.ts'
 import { Fault, Halt, Skip, skip } from './outcomes.ts'
 import { type Body, buildRequest, type SentRequest } from './requests.ts'
@@ -105,6 +106,11 @@ export class Session {
     this.#channels = []
   }
 
+  readonly warn: Warn = (fault) => {
+    const { at } = fault.details
+    this.objections.push(fault.with({ exchange: at instanceof Field ? this.exchangeOf(at) : undefined }))
+  }
+
   exchangeOf({ layout }: Field): Exchange | undefined {
     return this.#exchanges.get(layout)
   }
@@ -123,6 +129,7 @@ export class Session {
     this.#exchanges.set(body.layout, exchange)
     if (malformed) throw malformed
     this.objections.push(...objections)
+    expectThrottle(body, this.warn)
     return body
   }
 

@@ -1,8 +1,9 @@
 /** Writes to and reads from the topic, and compares each response with the known log. */
-import { ERROR } from '../../catalog/api-keys.ts'
 import type { Field } from '../../rules/field.ts'
 import { exists, show } from '../../rules/response/breach.ts'
-import { type BatchOptions, type FetchedBatch, type KnownLog, listFetched, type WrittenBatch } from './known-log.ts'
+import { expectAppended, LATEST } from './expectations/offsets.ts'
+import { expectRecords, type FetchedBatch, listFetched } from './expectations/records.ts'
+import type { BatchOptions, KnownLog, WrittenBatch } from './known-log.ts'
 import { type Causes, expectNumber, expectOk, fail, findPartition, skip, skipIfRefused } from './outcomes.ts'
 import type { Body } from './requests.ts'
 import type { CallOptions, Session } from './session.ts'
@@ -19,16 +20,11 @@ export interface FetchOptions extends CallOptions {
   readonly ifSkipped?: string
 }
 
-export const [LATEST, EARLIEST] = [-1, -2]
 const UNSUPPORTED_COMPRESSION_TYPE = 76
 /** Long enough for followers to copy a record. */
 export const REPLICATION_MS = 2000
 
 export const OTHER_WRITER = 'another producer writes to the topic, so its offsets cannot be predicted'
-
-const VALID_BATCH: Causes = [
-  [ERROR.CORRUPT_MESSAGE, 'The batch is valid. Its CRC is CRC-32C, over the bytes from the attributes to the end.'],
-]
 
 export class TopicClient {
   /** The partitions that this broker leads, in order. */
@@ -88,7 +84,7 @@ export class TopicClient {
     const reply = await this.session.call('Produce', this.produceBody(appends, options.acks), options)
     for (const [i, [partition, batch]] of appends.entries()) {
       const result = findPartition(reply.get('Responses'), partition)
-      expectOk(result, VALID_BATCH)
+      expectAppended(result, {}, this.session.warn)
       const [offset, end] = [result.get('BaseOffset'), ends[i]]
       if (Math.abs(offset.number) > Number.MAX_SAFE_INTEGER)
         fail(`BaseOffset is ${show(offset)}, which no log reaches.`, {
@@ -123,9 +119,8 @@ export class TopicClient {
   }
 
   /** Returns the offset after the records. */
-  async expectFetched(result: Field, partition: number, from: number, ifSkipped = ''): Promise<number> {
-    expectOk(result, [[ERROR.OFFSET_OUT_OF_RANGE, `The log has offset ${from}. ${ifSkipped}`.trim()]])
-    const next = this.log.expectRecords(result, partition, from, ifSkipped || undefined)
+  async expectFetched(result: Field, partition: number, from: number, ifSkipped?: string): Promise<number> {
+    const next = expectRecords(result, from, this.log.describe(partition, ifSkipped), this.session.warn)
     await this.expectEnd(result.get('HighWatermark'), partition)
     const stable = result.get('LastStableOffset')
     const isHeldBack = stable.number >= 0 && stable.number < result.get('HighWatermark').number

@@ -1,7 +1,8 @@
 /** Frames, ApiVersions, and how the broker reads its connections. */
 import { apiName } from '../../../catalog/api-keys.ts'
 import { isVersionRefusal } from '../../../frame/response-spec.ts'
-import { blame, expectOk, fail } from '../outcomes.ts'
+import { expectApiList } from '../expectations/api-list.ts'
+import { blame } from '../outcomes.ts'
 import { SOFTWARE } from '../session.ts'
 import type { Check } from './check.ts'
 
@@ -28,16 +29,15 @@ export const CONNECTION_CHECKS: readonly Check[] = [
     api: 'ApiVersions',
     async run({ session }, version) {
       const reply = await session.call('ApiVersions', SOFTWARE, { version })
-      expectOk(reply)
+      expectApiList(reply, session.warn)
       if (version !== undefined) return
       for (const api of reply.get('ApiKeys').elements)
         session.apis.set(apiName(api.get('ApiKey').number), {
           min: api.get('MinVersion').number,
           max: api.get('MaxVersion').number,
         })
-      const own =
-        session.apis.get('ApiVersions') ?? fail('The list lacks ApiVersions itself.', { at: reply.get('ApiKeys') })
-      if (session.helloVersion === 0) session.helloVersion = Math.max(0, Math.min(3, own.max))
+      if (session.helloVersion === 0)
+        session.helloVersion = Math.max(0, Math.min(3, session.apis.get('ApiVersions')!.max))
     },
   },
   {

@@ -1,10 +1,11 @@
 /** Records go in, get their offsets, and come back. */
 import { ERROR } from '../../../catalog/api-keys.ts'
 import { BATCH_OFFSETS } from '../../../records/batch-header.ts'
-import { listFetched } from '../known-log.ts'
+import { EARLIEST, expectPosition, LATEST } from '../expectations/offsets.ts'
+import { expectNoRecords, listFetched } from '../expectations/records.ts'
 import { expectError, expectNumber, expectOk, fail, Fault, findPartition, skip } from '../outcomes.ts'
 import { BY_TOPIC_ID, NOT_CREATED } from '../session.ts'
-import { type Append, EARLIEST, LATEST, type TopicClient } from '../topic-client.ts'
+import type { Append, TopicClient } from '../topic-client.ts'
 import type { Check } from './check.ts'
 
 /** The counts of the batches that `offsets` writes, with their acks. No sum of some of them equals another's. */
@@ -76,7 +77,8 @@ export const LOG_CHECKS: readonly Check[] = [
     async run({ topic, passed }, version) {
       const earliest = await topic.listOffset(topic.first, EARLIEST, { version })
       const latest = await topic.listOffset(topic.first, LATEST, { version })
-      for (const result of [earliest, latest]) expectOk(result)
+      expectPosition(earliest, EARLIEST, {})
+      expectPosition(latest, LATEST, {})
       const [start, end] = [earliest.get('Offset'), latest.get('Offset')]
       const stored = topic.log.recordsOf(topic.first)[0]?.place!.offset
       if (start.number > (stored ?? end.number))
@@ -104,16 +106,11 @@ export const LOG_CHECKS: readonly Check[] = [
     after: ['list-offsets'],
     afterWrites: ['fetch'],
     api: 'Fetch',
-    async run({ topic }, version) {
+    async run({ session, topic }, version) {
       const end = await topic.findEnd()
       const ifSilent = 'The broker waits for records beyond MaxWaitMs, or fails when there are none.'
       const result = await topic.fetch(topic.first, end, { version, ifSilent })
-      expectOk(result, [
-        [ERROR.OFFSET_OUT_OF_RANGE, 'The end of the log is in range: a consumer that has read all waits there.'],
-      ])
-      const [batch] = listFetched(result)
-      if (batch && Number(batch.records.at(-1)?.offset) < end)
-        fail(`The response repeats offset ${batch.field.number} for the fetch offset ${end}.`, { at: batch.field })
+      expectNoRecords(result, end, {}, session.warn)
       await topic.expectEnd(result.get('HighWatermark'), topic.first)
     },
   },
@@ -123,11 +120,9 @@ export const LOG_CHECKS: readonly Check[] = [
     after: ['log-end'],
     async run({ topic }) {
       const result = await topic.fetch(topic.first, (await topic.findEnd()) + FAR)
-      expectError(
-        result,
-        'OFFSET_OUT_OF_RANGE',
-        'Without the error, a consumer never resets its offset, and waits for ever.',
-      )
+      expectError(result, 'OFFSET_OUT_OF_RANGE', [
+        [0, 'Without the error, a consumer never resets its offset, and waits for ever.'],
+      ])
     },
   },
   {
@@ -245,7 +240,7 @@ export const LOG_CHECKS: readonly Check[] = [
     unless: ['partitions'],
     async run({ session, topic, passed, missingTopic }) {
       const index = topic.partitionCount + 1000
-      const [unknown, ifNone] = ['UNKNOWN_TOPIC_OR_PARTITION', 'Metadata does not list it.'] as const
+      const [unknown, ifNone] = ['UNKNOWN_TOPIC_OR_PARTITION', [[0, 'Metadata does not list it.']]] as const
       expectError(await topic.fetch(index, 0), unknown, ifNone)
       if (passed.has('list-offsets')) expectError(await topic.listOffset(index, LATEST), unknown, ifNone)
       if (passed.has('produce')) expectError(await topic.offer(index, await topic.makeBatch(1)), unknown, ifNone)
@@ -267,6 +262,6 @@ export const CORRUPT_CHECK: Check = {
     batch.bytes[BATCH_OFFSETS.crc]! ^= 1
     const ifNone =
       'The CRC is not verified. The topic now has a corrupt batch: reset the topic before you use a consumer.'
-    expectError(await topic.offer(topic.first, batch), 'CORRUPT_MESSAGE', ifNone)
+    expectError(await topic.offer(topic.first, batch), 'CORRUPT_MESSAGE', [[0, ifNone]])
   },
 }

@@ -4,10 +4,17 @@ import { quotedText, visibleText } from '../../../bytes/visible-text.ts'
 import { ERROR } from '../../../catalog/api-keys.ts'
 import type { Field } from '../../../rules/field.ts'
 import { exists } from '../../../rules/response/breach.ts'
-import { blame, expectError, expectOk, fail, findElement, skip } from '../outcomes.ts'
+import { LATEST } from '../expectations/offsets.ts'
+import {
+  expectLedPartition,
+  expectMissingTopic,
+  expectTopic,
+  expectTopicId,
+  hasNextPage,
+} from '../expectations/topics.ts'
+import { blame, expectOk, fail, findElement, skip } from '../outcomes.ts'
 import type { Body } from '../requests.ts'
 import { NOT_CREATED, type Session } from '../session.ts'
-import { LATEST } from '../topic-client.ts'
 import type { Check, Probe } from './check.ts'
 
 /** Before it, a request that names a topic can create it. */
@@ -107,10 +114,10 @@ export const METADATA_CHECKS: readonly Check[] = [
         skip(
           `the broker has no topic ${quotedText(topic.name)}${session.options.allowsWrites ? ', and does not create it' : ''}`,
         )
-      expectOk(described)
+      expectTopic(described, session.warn)
       const partitions = described.get('Partitions').elements.toSorted((a, b) => indexOf(a) - indexOf(b))
       for (const partition of partitions)
-        if (!NO_LEADER.includes(partition.get('ErrorCode').number)) expectOk(partition)
+        if (!NO_LEADER.includes(partition.get('ErrorCode').number)) expectLedPartition(partition, session.warn)
       const led = partitions.filter((one) => one.get('ErrorCode').number === 0)
       const broken = session.objections.find(({ details }) => details.isMild !== true)
       if (broken) throw broken
@@ -195,8 +202,7 @@ export const METADATA_CHECKS: readonly Check[] = [
       const long = missingTopic.padEnd(LONG_NAME, 'x')
       const expectUnknown = async (names: readonly string[]): Promise<void> => {
         const reply = await askMetadata(session, names)
-        const ifNone = 'The topic does not exist, and AllowAutoTopicCreation is false.'
-        for (const name of names) expectError(expectListed(reply, name), 'UNKNOWN_TOPIC_OR_PARTITION', ifNone)
+        for (const name of names) expectMissingTopic(expectListed(reply, name), session.warn)
       }
       await expectUnknown([missingTopic])
       await expectUnknown([missingTopic, `${missingTopic}-2`]).catch(
@@ -214,11 +220,11 @@ export const METADATA_CHECKS: readonly Check[] = [
     async run({ session, topic, missingTopic }, version) {
       const topics = [{ name: topic.name }, { name: missingTopic }]
       const reply = await session.call('DescribeTopicPartitions', { topics }, { version, repeatOn: [] })
-      const isPaged = exists(reply.get('NextCursor').get('TopicName'))
+      const isPaged = hasNextPage(reply)
       if (isPaged && !findTopic(reply, topic.name)) skip('the topic is not on the first page')
       const described = expectListed(reply, topic.name)
-      expectOk(described)
-      if (described.get('TopicId').value === ZERO_UUID) fail('The topic has no id.', { at: described.get('TopicId') })
+      expectTopic(described, session.warn)
+      expectTopicId(described)
       expectSameId(session, described)
       session.topicId ??= described.get('TopicId').value as string
       if (isPaged) return
@@ -227,7 +233,7 @@ export const METADATA_CHECKS: readonly Check[] = [
         fail(`The response has ${partitions.elements.length} partitions, and Metadata ${topic.partitionCount}.`, {
           at: partitions,
         })
-      expectError(expectListed(reply, missingTopic), 'UNKNOWN_TOPIC_OR_PARTITION', 'The topic does not exist.')
+      expectMissingTopic(expectListed(reply, missingTopic), session.warn)
     },
   },
 ]

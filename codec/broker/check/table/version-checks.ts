@@ -1,9 +1,9 @@
 /** The broker keeps the promise of its ApiVersions response. */
 import { viewOf } from '../../../bytes/byte-arrays.ts'
-import { API } from '../../../catalog/api-keys.ts'
 import { getApi } from '../../../catalog/apis.ts'
 import { isVersionRefusal } from '../../../frame/response-spec.ts'
-import { fail, Fault, findElement, skip } from '../outcomes.ts'
+import { expectRefusal } from '../expectations/api-list.ts'
+import { fail, Fault, skip } from '../outcomes.ts'
 import { SOFTWARE } from '../session.ts'
 import type { Check, Probe } from './check.ts'
 import { OFFSET_FETCH_CHECK } from './coordinator-checks.ts'
@@ -53,9 +53,7 @@ export const VERSION_CHECKS: readonly Check[] = [
           cause: 'The version of the request is not checked.',
           exchange: { request: request.bytes, response },
         })
-      const apis = (await session.judge(response, request)).get('ApiKeys')
-      if (!findElement(apis, 'ApiKey', API.ApiVersions))
-        fail('The refusal does not list ApiVersions, so clients fall back to v0.', { at: apis, isMild: true })
+      expectRefusal(await session.judge(response, request), FUTURE_VERSION, session.warn)
     },
   },
   {

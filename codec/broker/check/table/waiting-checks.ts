@@ -1,5 +1,6 @@
 /** Requests whose response comes late, or never. */
-import { listFetched, type WrittenBatch } from '../known-log.ts'
+import { listFetched } from '../expectations/records.ts'
+import type { WrittenBatch } from '../known-log.ts'
 import { expectOk, fail, skip } from '../outcomes.ts'
 import { OTHER_WRITER, REPLICATION_MS } from '../topic-client.ts'
 import type { Check, Probe } from './check.ts'
