@@ -27,10 +27,12 @@ export function findSecretsOfRecords(tape: Tape, options: ScanOptions, origin?: 
   let { inSecretTopic = false, partition } = options
   /** Where the last whole batch or record ends. */
   let readEnd = 0
+  /** After a length that is too small, the sign of a secret can begin in the unread end of a record set. */
+  let searchStart = 0
   const isUnsure = isMalformed(tape)
   const scan = (): SecretScan => new SecretScan(bytes, { ...options, inSecretTopic, partition })
   const scanUnread = (end: number, own: ScanOptions): SecretScan =>
-    new SecretScan(bytes, own).unread(readEnd, end, Math.max(readEnd, headEndOf(tape)))
+    new SecretScan(bytes, own).unread(readEnd < end ? searchStart : end, end, Math.max(readEnd, headEndOf(tape)))
   const add = ({ secrets }: SecretScan): void => secrets.forEach((range) => found.push(range))
   for (let row = holdsRecords(tape) ? 0 : Infinity; row < tape.length; row++) {
     const { role, region, name } = tape.shape(row)
@@ -39,9 +41,12 @@ export function findSecretsOfRecords(tape: Tape, options: ScanOptions, origin?: 
     if (role === 'batch' || role === 'message' || role === 'opaqueMessage' || role === 'record') {
       const parent = lineage[depth - 1] ?? row
       const [start, end] = [tape.start(row), tape.end(parent)]
-      add(role === 'record' ? scan().records(start, end, () => isFromDamagedBatch(origin)) : scan().batches(start, end))
+      const set =
+        role === 'record' ? scan().records(start, end, () => isFromDamagedBatch(origin)) : scan().batches(start, end)
+      add(set)
       if (isUnsure) add(scanUnread(start, options))
       readEnd = end
+      searchStart = set.secrets.length > 0 ? end : Math.min(set.unreadStart, end)
       row = tape.subtreeEnd(parent) - 1
     } else if (role === 'undecoded' || role === 'opaque') add(scan().unread(tape.start(row), tape.end(row)))
     else if (region !== 'request' && region !== 'response') continue

@@ -73,6 +73,32 @@ it.each([0, 1, 2, 3].flatMap((attributes) => ([0, 1] as const).map((magic) => [m
   },
 )
 
+describe.each([
+  ['the record set', -2],
+  ['the first record', 61],
+])('whatever the length of %s is', (_, offset) => {
+  const withEachLength = ([frame]: readonly Uint8Array[], batch: Uint8Array) => {
+    // A short length has one byte.
+    const at = Buffer.from(frame!).indexOf(batch) + (offset < 0 && batch.length < 127 ? -1 : offset)
+    return Array.from({ length: 256 }, (_, byte) => decodeFrame(frame!.with(at, byte)))
+  }
+
+  it.each(Object.entries(RECORD_KINDS))('%s is masked', async (_, create) => {
+    for (const count of [1, 3]) {
+      const { frames, batch } = await plantRecord('Produce', create(SECRET), 0, count)
+      const leaks = withEachLength(frames, batch).flatMap((layout, byte) =>
+        findLeak(maskSecrets(layout), SECRET) ? byte : [],
+      )
+      expect(leaks).toEqual([])
+    }
+  })
+
+  it('ordinary records are not masked', async () => {
+    const batch = await encodeRecords([{ records: ORDINARY.slice(3, 6) }])
+    expect(withEachLength(withRecords('Produce', batch), batch).flatMap((layout) => findSecrets(layout))).toEqual([])
+  })
+})
+
 it('looks for configs only in the batches of partition 0', async () => {
   const { batch } = await plantRecord('Produce', connector, 1, 1)
   const counts = [0, 1].map(

@@ -49,6 +49,8 @@ export class SecretScan {
   readonly #cursor: RecordCursor
   /** Whether the topic's name makes all that cannot be read a secret. */
   readonly #masksUnread: boolean
+  /** Where the first bytes without a known structure begin. */
+  unreadStart = Infinity
 
   constructor(
     readonly bytes: Uint8Array,
@@ -108,7 +110,7 @@ export class SecretScan {
     else this.records(start + BATCH_HEADER, end, checksDamage, searchStartOf(batch))
   }
 
-  /** `searchStart` is used if not even the first record can be read. */
+  /** `searchStart` is used if not even the first record can be read, or if those that were read may be misaligned. */
   records(start: number, end: number, isDamaged: () => boolean, searchStart = start): this {
     const cursor = this.#cursor
     for (cursor.at = start; cursor.at < end;) {
@@ -125,7 +127,8 @@ export class SecretScan {
         this.#judgeRest(keyStart, keyLength, Math.min(valueStart, end), end, isDamaged)
         // A truncated record keeps its key.
         const keepsKey = recordEnd > end && Math.min(valueStart, end) - record <= MAX_RECORD_HEAD
-        return this.unread(record === start ? searchStart : record, end, keepsKey ? Math.min(valueStart, end) : record)
+        const mayBeMisaligned = record === start || (this.#found.length === 0 && isDamaged())
+        return this.unread(mayBeMisaligned ? searchStart : record, end, keepsKey ? Math.min(valueStart, end) : record)
       }
       if (valueLength > 0) this.#judge(keyStart, keyLength, valueStart, valueStart + valueLength, isDamaged)
     }
@@ -207,6 +210,7 @@ export class SecretScan {
     const { bytes, options } = this
     if (start >= end) return this
     this.#unread.push({ start: maskStart, end })
+    this.unreadStart = Math.min(this.unreadStart, start)
     if (this.#masksUnread) return this
     for (const stray of findStraySecrets(bytes.subarray(start, end))) {
       this.#found.push({ ...stray, start: start + stray.start, end })

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { BROKER_CONFIGS } from '../../catalog/settings/broker-configs.ts'
 import { decodeFrame } from '../../frame/decode.ts'
 import { encodeFrame } from '../../frame/encode-frame.ts'
-import { secrecyOf, secretsIn } from '../../layout/secrets.ts'
-import { alterBroker } from '../../testdata/planted-secrets.ts'
+import { maskSecrets, secrecyOf, secretsIn } from '../../layout/secrets.ts'
+import { alterBroker, findLeak } from '../../testdata/planted-secrets.ts'
 import { KnownSecrets, toMark } from './echoed-secrets.ts'
 
 const judge = (name: string, value: string, type = 4) =>
@@ -27,6 +27,20 @@ it.each<readonly [string, string, string | undefined]>([
 
 it.each([2, 8, 16, 32])('goes only by the name for the resource type %i', (type) => {
   expect([judge('plugin.uri', 'text', type), judge('plugin.token', 'text', type)]).toEqual([undefined, 'secret'])
+})
+
+it.each([
+  [33, 0],
+  [33, 2],
+  [44, 0],
+  [44, 1],
+])('masks a value that a client id takes in, for the API %i v%i', (apiKey, version) => {
+  const secret = 'QzXgWvJqZxGjQwXz'
+  const body = { resources: [{ resourceType: 4, resourceName: '1', configs: [{ name: 'plugin.uri', value: secret }] }] }
+  const frame = encodeFrame({ side: 'request', apiKey, version, header: { clientId: 'app' }, body })
+  for (let length = 0; length < 256; length++)
+    expect(findLeak(maskSecrets(decodeFrame(frame.with(13, length))), secret), `length ${length}`).toBeUndefined()
+  expect(Buffer.from(maskSecrets(decodeFrame(frame.subarray(0, -4)))).includes('app')).toBe(true)
 })
 
 it.each([

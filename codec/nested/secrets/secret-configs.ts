@@ -43,9 +43,10 @@ export function judgeConfig({ resourceType, name, value, isSensitive }: Config):
 
 const CONFIG_FIELDS: ReadonlySet<string> = new Set(['ResourceType', 'Name', 'Value', 'IsSensitive'])
 
-function roleOf({ field, name, role, code, region }: NodeShape): string | undefined {
+function roleOf({ field, name, role, code }: NodeShape): string | undefined {
   if (field && CONFIG_FIELDS.has(name)) return name
-  const isString = region !== 'header' && (code === 'string' || code === 'compactString')
+  // Also the client id: with a wrong length, it has the body in it.
+  const isString = code === 'string' || code === 'compactString'
   return role === 'undecoded' || role === 'tagData' ? role : isString ? 'string' : undefined
 }
 
