@@ -67,6 +67,11 @@ it('stores nothing for a text without a label, and says what it expects', async 
   expect(readEntries('exercises')).toEqual({})
 })
 
+it('does not complete an interrupted run with the responses of an earlier one', async () => {
+  await paste(`${outputOf(SOLUTIONS)}$ \n${outputOf(SOLUTIONS.slice(0, 3))}^C\n$ `, /^3 of 13/)
+  expect(rowTexts().slice(2, 4)).toEqual(['Correct.', 'Not in the paste.'])
+})
+
 it('refuses a port that is no number', () => {
   enter(/Port/, '9092; rm x')
   expect([screen.getByRole('alert').textContent, screen.queryByRole('button'), readPort()]).toEqual([

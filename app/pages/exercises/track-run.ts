@@ -37,6 +37,8 @@ export function readTrackOutput(text: string): Map<number, string> {
     const [, number, rest = line] = LABEL.exec(line) ?? []
     if (number !== undefined) {
       open = STAGES[Number(number) - 1] && HEX.test(rest) ? Number(number) - 1 : undefined
+      // A terminal can still show an earlier run, which must not fill the gaps of an interrupted one.
+      if (Number(number) === 1) responses.clear()
       if (open !== undefined) responses.set(open, '')
     }
     if (!HEX.test(rest)) open = undefined
