@@ -19,3 +19,18 @@ test('a row of “Check all stages” leads to its stage, with the response and 
   await page.reload()
   await expect(page.getByLabel('Port', { exact: true })).toHaveValue('9192')
 })
+
+test('a link at the top of the track leads to “Check all stages”, and so does its URL', async ({ page }) => {
+  await page.goto('exercises/broker/')
+  const [link, box] = [page.getByRole('link', { name: 'check all stages' }), page.getByLabel('Paste the output')]
+  await expect(box).toBeAttached()
+  await expect(link).toBeInViewport()
+  await link.press('Enter')
+  await expect(box).toBeInViewport()
+  await page.keyboard.press('Tab')
+  await expect(page.getByLabel('Port', { exact: true })).toBeFocused()
+  const url = page.url()
+  await page.goto('learn/')
+  await page.goto(url)
+  await expect(box).toBeInViewport()
+})

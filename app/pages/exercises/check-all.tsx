@@ -71,8 +71,8 @@ export function CheckAll() {
     <section className="check-all">
       <h2>Check all stages</h2>
       <p>
-        After each change of your broker, run this command to see whether an earlier stage broke. It sends the requests
-        of all stages with nc and xxd, and so produces records to “orders”. On Windows, use WSL.
+        After each change to your broker, run this command to see whether an earlier stage broke. It sends the requests
+        of all stages with nc and xxd, one per second, and so produces records to “orders”. On Windows, use WSL.
       </p>
       <label className="check-all-port">
         Port

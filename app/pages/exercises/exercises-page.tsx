@@ -8,6 +8,7 @@ import { Article, ArticleIndex } from '../../features/article/article.tsx'
 import { Prose } from '../../features/article/prose.tsx'
 import { markDone, markOpened, markSolved, useProgress } from '../../features/course/progress.ts'
 import { BackAndNext, linksAround, UnitEnd, UnitPlace } from '../../features/course/unit-parts.tsx'
+import { currentUrl } from '../../routing/browser-history.ts'
 import { usePageCommands } from '../../routing/page-commands.ts'
 import { lessonHref, type Visit } from '../../routing/router.ts'
 import { exerciseHref, getUnit, pagesOf, STAGE_NAMES, type Unit, unitsOfKind } from '../../text/course.ts'
@@ -34,6 +35,7 @@ import { REAL_CLIENT, STAGES, TRACK, type Stage } from './stages.ts'
 import './exercises-page.css'
 
 const MAX_ROWS = 12
+const CHECK_ALL_ID = 'check-all'
 
 const renderTick = (id: string) => <Tick id={id} />
 
@@ -109,12 +111,22 @@ function Tick({ id }: { readonly id: string }) {
 function Index({ page }: { readonly page: ArticleInfo }) {
   const units = page === TRACK ? unitsOfKind('stages', 'project') : unitsOfKind('exercises', 'stages', 'project')
   const isHydrated = useIsHydrated()
+  // Until the section is there, the page is too short to scroll to it.
+  useEffect(() => {
+    if (isHydrated && currentUrl().hash === `#${CHECK_ALL_ID}`) document.getElementById(CHECK_ALL_ID)?.scrollIntoView()
+  }, [isHydrated])
   return (
     <>
       <div className="prose">
         <p>
           {page.about} New to the protocol? Start with <a href={lessonHref()}>the course</a>.
         </p>
+        {page === TRACK && (
+          <p>
+            After a change to your broker, <a href={`${exerciseHref(TRACK.id)}#${CHECK_ALL_ID}`}>check all stages</a>{' '}
+            with one command.
+          </p>
+        )}
         {units.map((unit) => (
           <Fragment key={unit.id}>
             <h2>{unit.name}</h2>
@@ -123,7 +135,7 @@ function Index({ page }: { readonly page: ArticleInfo }) {
           </Fragment>
         ))}
       </div>
-      {isHydrated && page === TRACK && <CheckAll />}
+      {page === TRACK && <div id={CHECK_ALL_ID}>{isHydrated && <CheckAll />}</div>}
     </>
   )
 }
