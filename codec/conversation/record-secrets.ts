@@ -33,6 +33,7 @@ export function judgeRecordFrame(bytes: Uint8Array, spec: FrameSpec, options: Sc
   let found: SecretRange[] = []
   let inSecretTopic = false
   let partition: number | undefined
+  let unreadStart = Infinity
   visit = (label, start, end) => {
     if (label === 'topic') inSecretTopic = isSecretTopic(utf8Decode(bytes.subarray(start, end)))
     else if (label === 'topicId') inSecretTopic = isSecretTopic(uuidText(bytes.subarray(start, end)))
@@ -40,6 +41,7 @@ export function judgeRecordFrame(bytes: Uint8Array, spec: FrameSpec, options: Sc
     else if (start < end && secrecyOf(found) !== 'secret') {
       const scan = new SecretScan(bytes, { inSecretTopic, partition, opens, decompressors })
       found = found.concat(scan.batches(start, end).secrets)
+      unreadStart = scan.unreadStart
     }
   }
   const body = skimmer.scan(
@@ -49,6 +51,8 @@ export function judgeRecordFrame(bytes: Uint8Array, spec: FrameSpec, options: Sc
     bytes.length,
   )
   const end = body < 0 ? body : skimmer.scan(resolveMessage(messageOf(api, side), version), bytes, body, bytes.length)
-  if (end === bytes.length || found.length > 0) return secrecyOf(found)
-  return secrecyOf(new SecretScan(bytes, options).unread(0, bytes.length).secrets)
+  if (found.length > 0) return secrecyOf(found)
+  if (end !== bytes.length) return secrecyOf(new SecretScan(bytes, options).unread(0, bytes.length).secrets)
+  // After a length that is too small, the rest of the last record set can pass for tagged fields.
+  return secrecyOf(new SecretScan(bytes, { opens, decompressors, partition }).unread(unreadStart, end).secrets)
 }

@@ -6,6 +6,7 @@ import { readValue } from '../../layout/read-value.ts'
 import { hasSecrets, type SecretRange } from '../../layout/secrets.ts'
 import { createShapeFilter } from '../../layout/shape-filter.ts'
 import type { Tape } from '../../layout/tape.ts'
+import { BATCH_HEADER } from '../../records/value.ts'
 import { hasRightChecksum } from '../../records/walk-records.ts'
 import { type ScanOptions, SecretScan } from './secret-batches.ts'
 import { isSecretTopic } from './secret-records.ts'
@@ -32,7 +33,7 @@ export function findSecretsOfRecords(tape: Tape, options: ScanOptions, origin?: 
   const isUnsure = isMalformed(tape)
   const scan = (): SecretScan => new SecretScan(bytes, { ...options, inSecretTopic, partition })
   const scanUnread = (end: number, own: ScanOptions): SecretScan =>
-    new SecretScan(bytes, own).unread(readEnd < end ? searchStart : end, end, Math.max(readEnd, headEndOf(tape)))
+    new SecretScan(bytes, own).unread(searchStart, end, Math.max(readEnd, headEndOf(tape)))
   const add = ({ secrets }: SecretScan): void => secrets.forEach((range) => found.push(range))
   for (let row = holdsRecords(tape) ? 0 : Infinity; row < tape.length; row++) {
     const { role, region, name } = tape.shape(row)
@@ -46,7 +47,10 @@ export function findSecretsOfRecords(tape: Tape, options: ScanOptions, origin?: 
       add(set)
       if (isUnsure) add(scanUnread(start, options))
       readEnd = end
-      searchStart = set.secrets.length > 0 ? end : Math.min(set.unreadStart, end)
+      // Other bytes may be read as a record set, and a sign can begin before them.
+      const isRecordSet = end - start >= BATCH_HEADER && set.unreadStart > start + 1
+      if (set.secrets.length > 0 || (isRecordSet && end === bytes.length)) searchStart = end
+      else if (isRecordSet) searchStart = Math.min(set.unreadStart, end)
       row = tape.subtreeEnd(parent) - 1
     } else if (role === 'undecoded' || role === 'opaque') add(scan().unread(tape.start(row), tape.end(row)))
     else if (region !== 'request' && region !== 'response') continue
