@@ -56,7 +56,8 @@ function expectPlace(record: PlainRecord, partition: number, { field }: FetchedB
       cause:
         field.number === 0 && place.base > 1
           ? 'The batch still has the baseOffset 0 of the producer. Write the assigned offset into it.'
-          : (findCause(explainInt64(place.base), field.number) ?? 'Write the offset that Produce assigned into the baseOffset of the stored batch.'),
+          : (findCause(explainInt64(place.base), field.number) ??
+            'Write the offset that Produce assigned into the baseOffset of the stored batch.'),
     })
 }
 
