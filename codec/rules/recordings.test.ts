@@ -63,6 +63,8 @@ it('says of no accepted request that brokers reject it', async () => {
       .filter((name) => /\.pcap(?:ng)?(?:\.gz)?$/.test(name))
       // No broker sent the responses of these hand-made captures.
       .filter((name) => !name.startsWith('captures/damaged/'))
+      // Release 2.0.0 overwrote a batch when it saved this one, so the broker accepted other bytes.
+      .filter((name) => name !== 'secrets/connected-car-2.0.0.pcapng')
       .map((name) => new URL(name, folder)),
   )
   const claims = new Set(pairKafkaFrames().flatMap(listFalseClaims))

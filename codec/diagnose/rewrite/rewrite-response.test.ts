@@ -47,7 +47,9 @@ function checkRewrite(api: ApiInfo, from: number, to: number, count: number): bo
   const lost = without(listNamed(response, isNoDefault(response)), listNamed(fixed))
   // For these, null is the same as their default, the empty string.
   const isValue = (one: string): boolean => !/^(?:ErrorMessage|Documentation)=null$/.test(one)
-  const invented = without(listNamed(fixed, isNoDefault(fixed)), listNamed(response))
+  // The result of a feature that was updated has no message.
+  const isNotSuccess = (one: string): boolean => !(api.name === 'UpdateFeatures' && one === 'ErrorMessage=null')
+  const invented = without(listNamed(fixed, isNoDefault(fixed)), listNamed(response)).filter(isNotSuccess)
   // v0 says the same with IsDefault and the type of the resource, which a test below checks.
   const isNotDerived = (one: string): boolean => !(Math.min(from, to) === 0 && one.startsWith('ConfigSource='))
   expect(lost.filter(isNotAsked).filter(isValue).filter(isNotDerived), `${name} loses`).toEqual([])
