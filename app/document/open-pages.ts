@@ -130,6 +130,8 @@ export class OpenPage {
       this.#startFollowing(undefined)
       return
     }
+    // A later load of this entry must not take the removal for a lost write.
+    if (!stored && this.#arrival) this.#arrival = { ...this.#arrival, record: unsaved ?? record, unsaved: undefined }
     if (!stored || !(await this.#show(stored))) this.#startFollowing(linked)
   }
 

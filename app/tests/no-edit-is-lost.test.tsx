@@ -324,3 +324,14 @@ it.each([1, 3, 500])('loses no edit and lists no other state, in two tabs, from 
     { numRuns: runs(count === 500 ? 16 : 480) },
   )
 })
+
+it.each(['duplicate', 'reload'])('a removed document stays removed after Back and a %s', async (load) => {
+  const browser = await createBrowser(1)
+  const steps = { type: 0, go: 0, remove: 20, reload: 0, back: 0 }
+  try {
+    for (const [name, n] of [...Object.entries(steps), [load, 0] as const]) await browser.act(name, 0, n)
+    await expect(browser.save()).resolves.toBeUndefined()
+  } finally {
+    await browser.close()
+  }
+})
