@@ -116,6 +116,9 @@ async function createBrowser(oldCount: number) {
     steps.undo.push({ state: before, kind })
     steps.redo = []
     oracle.move(before, stateOf(model), kind)
+    // The new document can keep a state that the other tab still shows as its own, and may edit further.
+    const isShownTwice = tabs.some((other) => other !== tab && stateOf(other.model) === stateOf(model))
+    if (kind === 'replaces' && isShownTwice) oracle.doubled.add(stateOf(model))
   }
 
   async function travel(tab: BrowserTab, direction: 'undo' | 'redo'): Promise<void> {
