@@ -1,16 +1,22 @@
 /** `wirescope picture`: a frame, or one field of it, as an SVG for documentation. */
 import {
   allPaths,
-  captionFor,
+  type Blank,
+  BLANKS,
   findSecrets,
   framePicture,
   type Layout,
   MIN_PICTURE_WIDTH,
   MAX_PICTURE_WIDTH,
   PICTURE_LOOKS,
+  type Picture,
+  type PictureOptions,
   pictureToSvg,
   type Range,
+  sheetCaption,
+  suggestPart,
   THEMES,
+  visibleText,
 } from '../../codec/index.ts'
 import { choiceOption, flagOption, integerOption, textOption } from '../process/arguments.ts'
 import { painter } from '../process/colours.ts'
@@ -92,6 +98,10 @@ ${columns([
   ['--legend', 'name the colours'],
   ['--brackets', 'bracket headers, structs, batches and records'],
   ['--highlight PATH', 'dim everything but this field or structure'],
+  [
+    '--blank LIST',
+    'make a worksheet: leave names, values or bytes blank, separated by commas;\nthe same picture without --blank is its key',
+  ],
   ['--transparent', 'omit the background'],
   ['--show-secrets', 'show passwords and tokens; by default they are masked'],
   ...READ_HELP,
@@ -103,6 +113,7 @@ Exit status: 0 drawn; 1 truncated or malformed input, which the picture shows, o
 Examples:
   wirescope picture dump.txt > frame.svg
   wirescope picture dump.txt --frame 2 --at 'Topics[0]' --look diagram --theme dark > topic.svg
+  wirescope picture dump.txt --blank names,values > worksheet.svg
   wirescope schema Produce --version 9 --side request --sample example |
     wirescope encode --api Produce --version 9 --side request |
     wirescope picture --at Acks > acks.svg
@@ -123,6 +134,7 @@ export const PICTURE: Command = {
     legend: { type: 'boolean' },
     brackets: { type: 'boolean' },
     highlight: { type: 'string' },
+    blank: { type: 'string', multiple: true },
     transparent: { type: 'boolean' },
     'show-secrets': { type: 'boolean' },
   },
@@ -134,6 +146,7 @@ async function picture(args: Arguments, io: Io): Promise<number> {
   const look = choiceOption(args, 'look', PICTURE_LOOKS) ?? 'fields'
   const theme = choiceOption(args, 'theme', THEMES) ?? 'light'
   const width = integerOption(args, 'width', MIN_PICTURE_WIDTH, MAX_PICTURE_WIDTH)
+  const blank = blankOption(args)
   const showSecrets = flagOption(args, 'show-secrets')
   const [at, to] = [textOption(args, 'at'), textOption(args, 'to')]
   if (to !== undefined && at === undefined) throw new UsageError('--to needs --at, the first field of the picture')
@@ -148,12 +161,13 @@ async function picture(args: Arguments, io: Io): Promise<number> {
   if (!isRecognised(frame)) return EXIT.broken
 
   const { layout, part } = at === undefined ? { layout: frame.diagnosis.layout } : findRange(frame.spaces, at, to)
-  const title = titleOf(frame, layout, part)
+  const title = sheetCaption(blank, frame.diagnosis.spec, layout, part)
   const highlighted = textOption(args, 'highlight')
   const highlight = highlighted === undefined ? undefined : findRange([layout], highlighted).part
   if (highlight && part && (highlight.end <= part.start || highlight.start >= part.end))
     throw new UsageError(`--highlight ${highlight.name} is outside the fields of --at`)
-  const drawn = framePicture(layout, {
+  const options: PictureOptions = {
+    blank,
     look,
     theme,
     brackets: flagOption(args, 'brackets'),
@@ -166,12 +180,36 @@ async function picture(args: Arguments, io: Io): Promise<number> {
     ...(width !== undefined && { width }),
     showSecrets,
     secrets: findSecrets(layout, frame.spaces),
-  })
+  }
+  const drawn = framePicture(layout, options)
   await io.write(pictureToSvg(drawn.title === '' ? { ...drawn, title } : drawn))
+  noteSheet(drawn, layout, options, io)
   const maskNote = showSecrets ? undefined : describeMasks(frame.spaces)
   if (maskNote !== undefined) io.note(maskNote)
   noteCoverage(io, undefined, countFrame(frame, read.found))
   return statusOf(frame)
+}
+
+/** The kinds that every `--blank` lists, in any case. */
+function blankOption({ values }: Arguments): Blank[] {
+  const words = [values.blank ?? []].flat().flatMap((list) => String(list).split(','))
+  const named = words.map((word) => {
+    const kind = BLANKS.find((one) => one === word.trim().toLowerCase())
+    if (kind === undefined) throw new UsageError(`--blank "${word}" is not one of: ${BLANKS.join(', ')}`)
+    return kind
+  })
+  return BLANKS.filter((kind) => named.includes(kind))
+}
+
+function noteSheet({ sheet }: Picture, layout: Layout, options: PictureOptions, io: Io): void {
+  if (!sheet) return
+  if (sheet.givenAway !== undefined) io.note(`The caption gives away an answer: ${visibleText(sheet.givenAway)}.`)
+  if (sheet.fitsPage) return
+  const part = suggestPart(layout, options)
+  const remedy = part
+    ? `Draw a part of it, such as --at '${visibleText(part.path)}'.`
+    : 'Choose a smaller --width, or a shorter --caption.'
+  io.note(`The worksheet does not fit on one A4 page. ${remedy}`)
 }
 
 /** The frame with this number, from 1; without a number the first one, with a note if there are others. */
@@ -209,7 +247,3 @@ function findRange(
   if (layout.start(last) < first.start) throw new UsageError(`"${to}" is before "${at}"`)
   return { layout, part: { ...first, name: `${first.name} to ${layout.name(last)}`, end: layout.end(last) } }
 }
-
-/** `Produce v9 request: Acks, 2 of 245 bytes` */
-const titleOf = ({ diagnosis }: DiagnosedFrame, layout: Layout, part?: NamedRange): string =>
-  captionFor(diagnosis.spec, layout, part)

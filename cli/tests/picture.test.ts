@@ -159,3 +159,35 @@ it('draws brackets in a diagram too', async () => {
     runWith(['picture', '--look', 'diagram', ...flags], '00000010001200000000000100066d792d617070')
   expect((await draw('--brackets')).out.length).toBeGreaterThan((await draw()).out.length)
 })
+
+describe('a worksheet', () => {
+  it('has no answer in its title, even without a caption', async () => {
+    const { status, out, notes } = await picture(HELLO, '--blank', 'Values, names', '--caption', '')
+    expect({ status, notes }).toEqual({ status: 0, notes: '' })
+    expect(out).toContain('<title>Worksheet: request</title>')
+    expect(out).not.toMatch(/ApiVersions|hello|client_id/)
+  })
+
+  it('leaves blank what every --blank lists', async () => {
+    const { out } = await picture(HELLO, '--blank', 'names', '--blank', 'bytes')
+    expect(out).toBe((await picture(HELLO, '--blank', 'bytes,names')).out)
+  })
+
+  it('that exceeds a page says so, and names a part that does not', async () => {
+    const { status, notes } = await picture(produce(), '--blank', 'names')
+    expect(status).toBe(0)
+    const [, path] = /does not fit on one A4 page.*--at '(.*)'/.exec(notes)!
+    expect(await picture(produce(), '--blank', 'names', '--at', path!)).toMatchObject({ status: 0, notes: '' })
+  })
+
+  it('says if it is too wide to print', async () => {
+    const { notes } = await picture(HELLO, '--blank', 'names', '--width', '3000')
+    expect(notes).toContain('Choose a smaller --width')
+  })
+
+  it('keeps a given caption, and says if that has an answer', async () => {
+    const { out, notes } = await picture(HELLO, '--blank', 'values', '--caption', 'Say hello')
+    expect(out).toContain('>Say hello</text>')
+    expect(notes).toContain('The caption gives away an answer: hello.')
+  })
+})

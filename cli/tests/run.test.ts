@@ -53,6 +53,8 @@ describe('wirescope', () => {
     [['schema', 'Fetch', '--sample', 'smallest'], 'needs a --version'],
     [['schema', '--version', '3'], 'NAME is missing'],
     [['picture', '--look', 'grid'], 'not one of: fields, diagram'],
+    [['picture', '--blank', 'names,types'], '--blank "types" is not one of: names, values, bytes'],
+    [['picture', '--blank', ''], 'not one of: names, values, bytes'],
     [['picture', '--width', '10'], '--width must be an integer from 320 to'],
     [['picture', '--frame', '0'], '--frame must be an integer from 1'],
   ])('says what is wrong with %j, and ends with 2', async (args, message) => {

@@ -1,19 +1,19 @@
-/** A picture of a frame or a part of it, as SVG or PNG. */
+/** A picture of a frame, a part of it or a comparison, as SVG or PNG. With blanks it is a worksheet. */
 import { useMemo, useState } from 'react'
 import {
-  frameParts,
-  framePicture,
+  type Blank,
+  BLANKS,
+  capitalise,
   MIN_PICTURE_WIDTH,
   MAX_PICTURE_WIDTH,
   type PictureLook,
+  type PictureOptions,
   type Range,
 } from '../../../codec/index.ts'
-import { documentSecrets } from '../../document/secret-content.ts'
 import { Segmented } from '../../ui/segmented.tsx'
 import { useView } from '../../ui/view-store.ts'
-import { fileNameOf } from '../../viewer/copy/copy-forms.ts'
 import { PICTURE_THEMES, PictureActions, Preview, shownTheme } from './picture-parts.tsx'
-import type { SharedFrame } from './shared-frame.ts'
+import { type PictureSubject, toFileStem } from './picture-subject.ts'
 
 const LOOKS = [
   { value: 'fields', label: 'Fields' },
@@ -37,22 +37,24 @@ const findField = (fields: readonly Range[], value: Range | undefined): number =
 const nameWithHeader = (name: string, path: string): string =>
   (/\.headers\[\d+\]/.exec(path)?.[0].slice(1).concat('.') ?? '') + name
 
-export function PicturePanel({ subject }: { readonly subject: SharedFrame }) {
-  const { layout, part, state } = subject
+export function PicturePanel({ subject }: { readonly subject: PictureSubject }) {
+  const { fields } = subject
   const [look, setLook] = useState<PictureLook>('fields')
   const [theme, setTheme] = useState(shownTheme)
-  const [caption, setCaption] = useState(subject.caption)
+  const [blank, setBlank] = useState<readonly Blank[]>([])
+  const [typedCaption, setCaption] = useState<string>()
+  const ownCaption = useMemo(() => subject.caption(blank), [subject, blank])
+  const caption = typedCaption ?? ownCaption
   const showSecrets = useView((view) => view.secretsShown)
   const [flags, setFlags] = useState({ slide: false, legend: false, brackets: true, transparent: false })
   const [width, setWidth] = useState('')
-  const fields = useMemo(() => frameParts(layout, part), [layout, part])
   const selectedField = findField(fields, subject.highlight)
   const [highlighted, setHighlighted] = useState(selectedField)
   // Caption and highlight belong to one frame. The other settings stay for the next slide.
   const [previous, setPrevious] = useState(subject)
   if (previous !== subject) {
     setPrevious(subject)
-    setCaption(subject.caption)
+    setCaption(undefined)
     setHighlighted(selectedField)
   }
   const highlight = fields[highlighted]
@@ -60,22 +62,34 @@ export function PicturePanel({ subject }: { readonly subject: SharedFrame }) {
     const slide = size === 'slide'
     setFlags({ ...flags, slide, ...(slide && { legend: true, brackets: true }) })
   }
-  const picture = useMemo(
-    () =>
-      framePicture(layout, {
-        look,
-        ...flags,
-        ...(highlight && { highlight }),
-        ...(width !== '' && { width: Math.min(Math.round(Number(width)), MAX_PICTURE_WIDTH) }),
-        theme,
-        caption,
-        showSecrets,
-        secrets: documentSecrets(state, layout),
-        ...(part && { range: part }),
-      }),
-    [state, layout, part, look, theme, caption, showSecrets, flags, highlight, width],
-  )
-  const nameAs = (ending: string): string => fileNameOf(state.spec, part?.name ?? '').replace(/bin$/, ending)
+  const toggleBlank = (toggled: Blank): void => {
+    const next = BLANKS.filter((kind) => blank.includes(kind) !== (kind === toggled))
+    setBlank(next)
+    // A worksheet is for paper, and its key then stays light too.
+    if (blank.length === 0) setTheme('light')
+    // Words that were added to the default caption stay.
+    setCaption(typedCaption?.replace(ownCaption, () => subject.caption(next)))
+  }
+  const { picture, warning } = useMemo(() => {
+    const options: PictureOptions = {
+      look,
+      ...flags,
+      ...(highlight && { highlight }),
+      ...(width !== '' && { width: Math.min(Math.round(Number(width)), MAX_PICTURE_WIDTH) }),
+      theme,
+      caption,
+      showSecrets,
+      blank,
+    }
+    const drawn = subject.draw(options)
+    const { fitsPage = true, givenAway } = drawn.sheet ?? {}
+    const warnings = [
+      fitsPage ? '' : `The worksheet does not fit on one A4 page. ${subject.adviseSmaller(options)}`,
+      givenAway === undefined ? '' : `The caption gives away an answer: ${givenAway}.`,
+    ]
+    return { picture: drawn, warning: warnings.join(' ').trim() }
+  }, [subject, look, theme, caption, showSecrets, flags, highlight, width, blank])
+  const stem = blank.length > 0 ? toFileStem(ownCaption) : subject.fileStem
   return (
     <>
       <div className="share-choices">
@@ -105,16 +119,30 @@ export function PicturePanel({ subject }: { readonly subject: SharedFrame }) {
             onChange={({ target }) => setWidth(target.value)}
           />
         </label>
-        <label>
-          Highlight{' '}
-          <select value={highlighted} onChange={({ target }) => setHighlighted(Number(target.value))}>
-            <option value={-1}>None</option>
-            {fields.map(({ name, path, start }, i) => (
-              <option key={i} translate="no" value={i}>{`${nameWithHeader(name, path)} (byte ${start})`}</option>
-            ))}
-          </select>
-        </label>
+        {fields.length > 0 && (
+          <label>
+            Highlight{' '}
+            <select value={highlighted} onChange={({ target }) => setHighlighted(Number(target.value))}>
+              <option value={-1}>None</option>
+              {fields.map(({ name, path, start }, i) => (
+                <option key={i} translate="no" value={i}>{`${nameWithHeader(name, path)} (byte ${start})`}</option>
+              ))}
+            </select>
+          </label>
+        )}
+        <div className="share-blanks" role="group" aria-label="Leave blank">
+          <span>Leave blank</span>
+          {BLANKS.map((kind) => (
+            <label key={kind}>
+              <input type="checkbox" checked={blank.includes(kind)} onChange={() => toggleBlank(kind)} />
+              {capitalise(kind)}
+            </label>
+          ))}
+        </div>
       </div>
+      <p className="share-sheet-warning" role="status">
+        {warning}
+      </p>
       <div
         className={`share-preview${flags.slide ? ' is-slide' : ''}${flags.transparent ? ' is-transparent' : ''}`}
         translate="no"
@@ -128,7 +156,7 @@ export function PicturePanel({ subject }: { readonly subject: SharedFrame }) {
       <label className="share-caption">
         Caption <input value={caption} onChange={(event) => setCaption(event.target.value)} />
       </label>
-      <PictureActions picture={picture} nameAs={nameAs} />
+      <PictureActions picture={picture} nameAs={(ending) => `${stem}.${ending}`} />
     </>
   )
 }

@@ -65,3 +65,18 @@ test.each([
   await screen.findByRole('dialog', { name: title })
   await waitFor(() => expect(location.search.split(/[?&]/)).toContain(parameter))
 })
+
+test('the caption of a worksheet loses its answers and keeps what was added, and the key gets them back', async () => {
+  const user = await renderApp(`?paste#hex=${HEX}`)
+  await user.click(await screen.findByRole('button', { name: 'Share' }))
+  await press('Picture')
+  const preview = await findPreview()
+  await user.type(within(dialog()).getByRole('textbox', { name: 'Caption' }), ' (week 2)')
+  const key = preview.textContent
+  const values = within(dialog()).getByRole('checkbox', { name: 'Values' })
+  await click(values)
+  expect(preview.textContent).toContain('Worksheet: request (week 2)')
+  expect(preview.textContent).not.toMatch(/my-app|ApiVersions/)
+  await click(values)
+  expect(preview.textContent).toBe(key)
+})

@@ -1,5 +1,5 @@
 /** The dialog that shares what a page shows: as a link, inside another page, or as a picture. */
-import { Fragment, type ReactNode, useState } from 'react'
+import { Fragment, type ReactNode, useMemo, useState } from 'react'
 import { documentHasSecrets, SECRET_CHOICES } from '../../document/secret-content.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { Dialog } from '../../ui/dialog.tsx'
@@ -11,6 +11,7 @@ import { CopyField } from './copy-field.tsx'
 import { type EmbeddedStory, EmbedPanel, StoryEmbedPanel } from './embed-panel.tsx'
 import { LinkPanel, type SharedLink } from './link-panel.tsx'
 import { PicturePanel } from './picture-panel.tsx'
+import { type PictureSubject, toPictureSubject } from './picture-subject.ts'
 import { Presentation } from './presentation.tsx'
 import { chooseShared, listSharedFrames } from './shared-frame.ts'
 import './share-dialog.css'
@@ -33,6 +34,8 @@ export interface ShareDialogProps {
   readonly canPresent?: boolean
   /** What Embed and Picture offer before the frames. With it, `shown` may be empty. */
   readonly story?: SharedStory
+  /** What Picture offers as Both, after the frames. */
+  readonly both?: PictureSubject
   /** Lets Link offer the page's own URL beside the frames. The labels name the two choices. */
   readonly page?: { readonly label: string; readonly framesLabel: string; readonly what: string }
 }
@@ -88,6 +91,7 @@ function ShareChoices({
   onClose,
   canPresent,
   story,
+  both,
   page,
   onPresent,
 }: ShareDialogProps & { readonly onPresent: (frame: number) => void }) {
@@ -108,6 +112,7 @@ function ShareChoices({
     ...(story && mode !== 'link' ? [{ value: 'story', label: 'Story' }] : []),
     ...drawings,
     ...subjects.map(({ id, label }) => ({ value: id, label })),
+    ...(both && mode === 'picture' ? [{ value: 'both', label: 'Both' }] : []),
   ]
   const chosen = (choices.find(({ value }) => value === wanted) ?? choices[0])?.value ?? ''
   const isOffered = {
@@ -119,6 +124,10 @@ function ShareChoices({
   const [secrets, setSecrets] = useState<(typeof SECRET_CHOICES)[number]['value']>('mask')
   const showSecrets = secrets === 'include'
   const subject = subjects.find(({ id }) => id === chosen)
+  const drawn = useMemo(
+    () => (mode !== 'picture' ? undefined : chosen === 'both' ? both : subject && toPictureSubject(subject)),
+    [mode, chosen, both, subject],
+  )
   return (
     <Dialog title="Share" onClose={onClose}>
       <div className="share-choices">
@@ -157,7 +166,7 @@ function ShareChoices({
       {story && chosen === 'story' && (mode === 'embed' ? <StoryEmbedPanel {...story} /> : story.picture)}
       {drawings.map(({ value, picture }) => value === chosen && <Fragment key={value}>{picture}</Fragment>)}
       {mode === 'embed' && subject && <EmbedPanel key={chosen} subject={subject} showSecrets={showSecrets} />}
-      {mode === 'picture' && subject && <PicturePanel subject={subject} />}
+      {drawn && <PicturePanel subject={drawn} />}
     </Dialog>
   )
 }

@@ -14,13 +14,13 @@ import { nameShown, readArrival } from '../../features/recent/open-documents.ts'
 import { storedDocuments } from '../../features/recent/site-storage.ts'
 import { StorageNotice } from '../../features/recent/storage-notice.tsx'
 import type { SharedLink } from '../../features/share/link-panel.tsx'
-import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { closeShare, useShare } from '../../features/share/use-share.ts'
 import { Button } from '../../ui/button.tsx'
 import { onFlushWrites } from '../../ui/flush-writes.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { CompareInput, type InputHandle } from './compare-input.tsx'
 import { ComparisonModel, exampleOf, SLOTS } from './comparison.ts'
+import { ShareComparison } from './share-comparison.tsx'
 import { describeComparison } from './stored-comparison.ts'
 import { FrameComparison } from './frame-comparison.tsx'
 import { pageTitle } from '../../text/page-title.ts'
@@ -163,7 +163,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
         <StorageNotice page={page} documents={documents} remedy="To keep your edits, choose Share." />
       </main>
       <div ref={setFoot} className="inspector-container" />
-      {isSharing && <ShareDialog shown={shown} link={link} onClose={closeShare} />}
+      {isSharing && <ShareComparison shown={shown} link={link} onClose={closeShare} />}
     </div>
   )
 }

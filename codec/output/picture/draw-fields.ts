@@ -1,8 +1,17 @@
 /** The figure: each field is a column of its name, its bytes and its value. The columns wrap like words. */
 import { BRACKET, drawBrackets } from './brackets.ts'
 import { type Colours, coloursOf, type RegionColours } from './colours.ts'
-import { fittingText, MONO, textWidth, type Area, type PictureShape, type Text } from './shapes.ts'
-import type { ShownPart } from './shown-parts.ts'
+import {
+  type Area,
+  BLANK_BYTE,
+  fittingText,
+  MONO,
+  type PictureShape,
+  type Text,
+  textWidth,
+  WRITING_HEIGHT,
+} from './shapes.ts'
+import { markedName, type ShownPart } from './shown-parts.ts'
 
 const NAME = { font: 'sans', size: 13, isBold: true } as const
 const BYTE = { font: 'mono', size: 16 } as const
@@ -19,6 +28,10 @@ const GAP = { x: 8, y: 18 }
 /** Lines of bytes that a field has; the rest is left out. */
 const MAX_BYTE_LINES = 4
 const DENSE = { maxBytes: 8, gap: 4 }
+/** The least width of a blank, whatever its answer is. A line has three names, or four values. */
+const BLANK_WIDTH = { names: 216, values: 164, bytes: 0 }
+/** Between the blank for a name and the bytes below it. */
+const BLANK_GAP = 5
 
 /** Draws the parts from the top of the area on; returns where they end. */
 export function drawFields(parts: readonly ShownPart[], colours: Colours, area: Area, shapes: PictureShape[]): number {
@@ -52,22 +65,40 @@ const shorten = (value: string): string =>
 
 type Column = ReturnType<typeof measureColumn>
 
-function measureColumn(part: ShownPart, { width, isDense = false }: Area) {
+function measureColumn(part: ShownPart, { width, isDense = false, blank = [] }: Area) {
   const { label = '', opens = [], closes = [] } = part.brackets ?? {}
   const bracketsWidth = (opens.length + closes.length) * BRACKET.pitch
   const room = Math.max(width - bracketsWidth, 2 * PITCH)
   const bytesInLine = Math.floor((room - 2 * PADDING) / PITCH)
   const isShort = isDense && part.isHighlighted !== true
   const bytes = byteLines(part, bytesInLine, isShort ? DENSE.maxBytes : bytesInLine * MAX_BYTE_LINES)
-  const name = fittingText(part.name, room, NAME)
+  const name = fittingText(markedName(part), room, NAME)
   const value = fittingText(isShort ? shorten(part.value) : part.value, room, VALUE)
-  const own = Math.max(bytes[0]!.pairs.length * PITCH + 2 * PADDING, textWidth(name, NAME), textWidth(value, VALUE))
-  return { part, bytes, name, value, opens, closes, label: fittingText(label, width, NAME), width: own + bracketsWidth }
+  const own = Math.max(
+    bytes[0]!.pairs.length * PITCH + 2 * PADDING,
+    textWidth(name, NAME),
+    textWidth(value, VALUE),
+    ...(part.asks ?? []).map((kind) => Math.min(BLANK_WIDTH[kind], room)),
+  )
+  return {
+    part,
+    bytes,
+    name,
+    value,
+    opens,
+    closes,
+    label: fittingText(label, width, NAME),
+    width: own + bracketsWidth,
+    ownWidth: own,
+    nameHeight: blank.includes('names') ? WRITING_HEIGHT + BLANK_GAP : NAME_HEIGHT,
+    valueHeight: blank.includes('values') ? WRITING_HEIGHT : VALUE_HEIGHT,
+  }
 }
 
 /** Returns where the column ends. */
 function drawColumn(column: Column, left: number, y: number, colours: Colours, shapes: PictureShape[]): number {
-  const { part, bytes, name, value, label, opens, closes, width } = column
+  const { part, bytes, name, value, label, opens, closes, width, nameHeight, valueHeight } = column
+  const { asks = [] } = part
   const inks = coloursOf(colours, part)
   const x = left + opens.length * BRACKET.pitch
   const text = (
@@ -80,18 +111,19 @@ function drawColumn(column: Column, left: number, y: number, colours: Colours, s
     if (content !== '') shapes.push({ text: content, ...style, x: from, y: baseline, fill })
   }
   text(label, NAME, y - 4, colours.ink, left)
-  text(name, NAME, y + 13, inks.text)
-  const bottom = drawBytes(
-    bytes,
-    { x, y: y + NAME_HEIGHT },
-    inks,
-    part.isHighlighted === false ? colours.dim : colours.ink,
-    shapes,
-  )
+  text(name, NAME, y + 13 + (nameHeight - NAME_HEIGHT), inks.text)
+  const origin = { x, y: y + nameHeight }
+  const ink = part.isHighlighted === false ? colours.dim : colours.ink
+  const bottom = asks.includes('bytes')
+    ? drawByteBoxes(bytes, origin, colours.dim, shapes)
+    : drawBytes(bytes, origin, inks, ink, shapes)
   const boxWidth = bytes.at(-1)!.pairs.length * PITCH + 2 * PADDING
   shapes.push({ x, y: bottom, width: boxWidth, height: UNDERLINE, fill: part.isHighlighted ? colours.ink : inks.line })
   text(value, VALUE, bottom + UNDERLINE + 15, colours.dim)
-  const end = bottom + UNDERLINE + VALUE_HEIGHT
+  const end = bottom + UNDERLINE + valueHeight
+  const line = { x, width: column.ownWidth, height: 1, fill: colours.dim }
+  if (asks.includes('names')) shapes.push({ ...line, y: origin.y - BLANK_GAP })
+  if (asks.includes('values')) shapes.push({ ...line, y: end - 1 })
   const box = { x: left, y, width, height: end - y }
   const fillsOf = (regions: typeof opens): string[] => regions.map((region) => colours.regions[region].line)
   shapes.push(...drawBrackets('left', fillsOf(opens), box), ...drawBrackets('right', fillsOf(closes), box))
@@ -139,4 +171,25 @@ function drawBytes(
     write(lengths, pairs.length)
   }
   return y + lines.length * LINE_HEIGHT
+}
+
+/** Draws an empty box for each byte that is left blank; returns where they end. */
+function drawByteBoxes(
+  lines: readonly ByteLine[],
+  origin: { readonly x: number; readonly y: number },
+  fill: string,
+  shapes: PictureShape[],
+): number {
+  for (const [line, { pairs }] of lines.entries()) {
+    const y = origin.y + line * LINE_HEIGHT
+    const width = pairs.length * PITCH + 2 * PADDING
+    for (const top of [y, y + LINE_HEIGHT]) shapes.push({ x: origin.x, y: top, width, height: 1, fill })
+    for (const x of [origin.x, origin.x + width - 1]) shapes.push({ x, y, width: 1, height: LINE_HEIGHT, fill })
+    for (const [i, text] of pairs.entries()) {
+      const x = origin.x + PADDING + i * PITCH
+      if (i > 0) shapes.push({ x, y, width: 1, height: LINE_HEIGHT, fill })
+      if (text !== BLANK_BYTE) shapes.push({ text, ...BYTE, x: x + PITCH / 2, y: y + 20.5, isCentred: true, fill })
+    }
+  }
+  return origin.y + lines.length * LINE_HEIGHT
 }

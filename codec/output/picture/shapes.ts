@@ -9,7 +9,27 @@ export interface Picture {
   readonly shapes: readonly PictureShape[]
   /** For each fill, its replacement under a dark colour scheme; undefined for a picture with one theme. */
   readonly darkFills?: ReadonlyMap<string, string>
+  /**
+   * Only for a worksheet.
+   * @internal
+   */
+  readonly sheet?: {
+    /** Whether it can be printed on one A4 page, at a size that leaves room to write. */
+    readonly fitsPage: boolean
+    /** An answer that its caption has. */
+    readonly givenAway: string | undefined
+  }
 }
+
+/** What a worksheet can leave blank. */
+export const BLANKS = ['names', 'values', 'bytes'] as const
+export type Blank = (typeof BLANKS)[number]
+
+/** In place of the two digits of a byte that is left blank. */
+export const BLANK_BYTE = '  '
+
+/** The height of a line of handwriting: 7 mm on paper. */
+export const WRITING_HEIGHT = 28
 
 export type PictureShape = PictureBox | Text
 
@@ -22,6 +42,8 @@ export interface Area {
   readonly isDense?: boolean
   /** A diagram continues in further panels to the right, as many as fit. */
   readonly hasPanels?: boolean
+  /** What needs room for handwriting. */
+  readonly blank?: readonly Blank[]
 }
 
 export interface PictureBox {
