@@ -204,12 +204,15 @@ function blankOption({ values }: Arguments): Blank[] {
 function noteSheet({ sheet }: Picture, layout: Layout, options: PictureOptions, io: Io): void {
   if (!sheet) return
   if (sheet.givenAway !== undefined) io.note(`The caption gives away an answer: ${visibleText(sheet.givenAway)}.`)
-  if (sheet.fitsPage) return
+  if (!sheet.fitsPage) io.note(`The worksheet does not fit on one A4 page. ${adviseSmaller(layout, options)}`)
+}
+
+function adviseSmaller(layout: Layout, options: PictureOptions): string {
+  if (options.slide) return 'To print it, leave out --slide.'
   const part = suggestPart(layout, options)
-  const remedy = part
+  return part
     ? `Draw a part of it, such as --at '${visibleText(part.path)}'.`
     : 'Choose a smaller --width, or a shorter --caption.'
-  io.note(`The worksheet does not fit on one A4 page. ${remedy}`)
 }
 
 /** The frame with this number, from 1; without a number the first one, with a note if there are others. */

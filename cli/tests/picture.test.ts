@@ -183,6 +183,7 @@ describe('a worksheet', () => {
   it('says if it is too wide to print', async () => {
     const { notes } = await picture(HELLO, '--blank', 'names', '--width', '3000')
     expect(notes).toContain('Choose a smaller --width')
+    expect((await picture(HELLO, '--blank', 'names', '--slide')).notes).toContain('leave out --slide')
   })
 
   it('keeps a given caption, and says if that has an answer', async () => {

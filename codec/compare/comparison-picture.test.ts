@@ -32,7 +32,7 @@ describe.each(PICTURE_LOOKS)('a picture of both frames as %s', (look) => {
     for (const slide of [false, true]) {
       const picture = comparisonPicture(a, b, { look, slide })
       expect(listMarked(picture)).toEqual(['≠ LeaderId', '≠ LeaderId'])
-      expect(listTexts(picture)).toContain('≠ changed: 1')
+      expect(listTexts(picture)).toContain('≠ 1 changed')
     }
   })
 
@@ -43,7 +43,7 @@ describe.each(PICTURE_LOOKS)('a picture of both frames as %s', (look) => {
       { look },
     )
     expect(listMarked(picture).filter((name) => name === '≠ 492 more')).toHaveLength(2)
-    expect(listTexts(picture)).toContain('≠ changed: 500')
+    expect(listTexts(picture)).toContain('≠ 500 changed')
   })
 
   it('has a mark exactly if any two frames differ, and keeps its texts apart', async () => {
@@ -71,7 +71,7 @@ it('marks what a version adds and removes, each on its side', () => {
   const second = texts.findIndex((text) => text.startsWith('B: Fetch v13 request'))
   expect(texts.slice(0, second)).toContain('− Topic')
   expect(texts.slice(second)).toContain('+ TopicId')
-  expect(texts).toContain('~ size')
+  expect(texts).toContain('(≠) size')
 })
 
 it('draws a compressed batch that differs decompressed too', async () => {

@@ -31,7 +31,7 @@ export interface ComparedFrame {
 type Side = 'a' | 'b'
 
 const KINDS = Object.keys(DIFFERENCE_LABELS) as DifferenceKind[]
-const INCIDENTAL_MARK = '~'
+const INCIDENTAL_MARK = '(≠)'
 /** A byte's code is its index here. Codes above that of an incidental difference are real ones. */
 const MARKS = [undefined, INCIDENTAL_MARK, ...KINDS.map((kind) => DIFFERENCE_LABELS[kind].mark)]
 const [SAME, INCIDENTAL] = [0, 1]
@@ -188,10 +188,10 @@ function listNotes(differences: readonly Pair[], { mistakes }: Mistakes): string
   ]
   const signs = counts
     .filter(({ count }) => count > 0)
-    .map(({ mark, word, count }) => `${mark} ${word}: ${String(count)}`)
+    .map(({ mark, word, count }) => `${mark} ${String(count)} ${word}`)
   const malformed = mistakes.map(
     ({ side, repaired }) =>
       `${side.toUpperCase()} is malformed${repaired ? ', and is compared as if it were fixed' : ''}.`,
   )
-  return [signs.length > 0 ? signs.join(' · ') : 'No differences.', ...malformed]
+  return [signs.length > 0 ? signs.join(', ') : 'No differences.', ...malformed]
 }

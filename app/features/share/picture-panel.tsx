@@ -83,8 +83,9 @@ export function PicturePanel({ subject }: { readonly subject: PictureSubject }) 
     }
     const drawn = subject.draw(options)
     const { fitsPage = true, givenAway } = drawn.sheet ?? {}
+    const advise = (): string => (flags.slide ? 'To print it, choose Fit content.' : subject.adviseSmaller(options))
     const warnings = [
-      fitsPage ? '' : `The worksheet does not fit on one A4 page. ${subject.adviseSmaller(options)}`,
+      fitsPage ? '' : `The worksheet does not fit on one A4 page. ${advise()}`,
       givenAway === undefined ? '' : `The caption gives away an answer: ${givenAway}.`,
     ]
     return { picture: drawn, warning: warnings.join(' ').trim() }

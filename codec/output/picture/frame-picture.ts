@@ -97,7 +97,7 @@ const CAPTION_LINE = 20
 const HEADING = { font: 'sans', size: 16, isBold: true } as const
 const FIGURE_GAP = { x: 40, y: 26 }
 /** A4 within margins of 10 mm, in CSS pixels. */
-const PAGE = { short: 717, long: 1045 }
+const PAGE = { width: 717, height: 1045 }
 /** Below this, type is under 8 points, and a blank is too low to write in. */
 const MIN_PRINT_SCALE = 0.8
 /** Without the words "name" and "value", which are the names of common fields. */
@@ -153,14 +153,14 @@ export function drawFigures(figures: Content['columns'], notes: Content['notes']
     title,
     shapes: options.transparent ? shapes.filter(({ fill }) => fill !== colours.paper) : [paper, ...shapes],
     ...(theme === 'both' && { darkFills: darkColours() }),
-    ...(isSheet && { sheet: { fitsPage: fitsPage(drawing, slide), givenAway: findAnswer(title, answers) } }),
+    ...(isSheet && { sheet: { fitsPage: !slide && fitsPage(drawing), givenAway: findAnswer(title, answers) } }),
   }
 }
 
-/** Browsers shrink a picture to the width of the page, but not to its height. A slide is printed in landscape. */
-function fitsPage({ width, height }: Drawing, isSlide: boolean): boolean {
-  const scale = Math.min(1, (isSlide ? PAGE.long : PAGE.short) / width)
-  return scale >= MIN_PRINT_SCALE && height * scale <= (isSlide ? PAGE.short : PAGE.long)
+/** Browsers shrink a picture to the width of the page, but not to its height. */
+function fitsPage({ width, height }: Drawing): boolean {
+  const scale = Math.min(1, PAGE.width / width)
+  return scale >= MIN_PRINT_SCALE && height * scale <= PAGE.height
 }
 
 function drawContent({ columns, notes, title }: Content, colours: Colours, options: PictureOptions): Drawing {

@@ -14,7 +14,7 @@ export interface Picture {
    * @internal
    */
   readonly sheet?: {
-    /** Whether it can be printed on one A4 page, at a size that leaves room to write. */
+    /** Whether it prints on one A4 page, at a size that leaves room to write. Browsers cut off a slide. */
     readonly fitsPage: boolean
     /** An answer that its caption has. */
     readonly givenAway: string | undefined

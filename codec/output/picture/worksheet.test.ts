@@ -116,7 +116,8 @@ describe('a worksheet of any frame', () => {
     }))
 
   it('fits on a page, or has a part that does', () =>
-    law((sheet, blank) => {
+    law((any, blank) => {
+      const sheet = { ...any, options: { ...any.options, slide: false } }
       if (draw(sheet, blank).sheet!.fitsPage) return
       const { layout } = sheet
       const row = layout.row(suggestPart(layout, optionsOf(sheet, blank))!.path)
@@ -175,5 +176,7 @@ it('gives a checksum and binary data in decimal if their bytes are blank', async
   const layout = decodeAs(await encodeRecords([{ records: records(1) }]), { format: 'recordset' })
   const texts = listTexts(framePicture(layout, { blank: ['bytes'] }))
   expect(texts).toContain('[254, 0]')
-  expect(texts).toContainEqual(expect.stringContaining(String(layout.value(layout.row('records.batch[0].crc')))))
+  expect(texts).toContainEqual(
+    expect.stringContaining(JSON.stringify(layout.value(layout.row('records.batch[0].crc')))),
+  )
 })
