@@ -15,7 +15,8 @@ import { activate, activePaste } from '../features/paste/active-paste.ts'
 import { Paste } from '../features/paste/paste.ts'
 import { beginVisits, editedDocuments, absoluteUrl } from '../routing/router.ts'
 import { discardInput } from '../ui/input-buffer.ts'
-import { ContextMenu, MenuContent } from '../ui/menu.tsx'
+import { PANE_MENUS } from '../features/pane/pane-tools.tsx'
+import { ContextMenu } from '../ui/menu.tsx'
 import { messageStore } from '../ui/messages.ts'
 import { setSplit } from '../ui/splitter.tsx'
 import { viewStore } from '../ui/view-store.ts'
@@ -38,7 +39,11 @@ export async function renderApp(url: string, viewport: Viewport = { width: 1440,
   resetHistoryWrites()
   history.pushState(null, '', absoluteUrl(pinVersion(url)))
   const { route } = beginVisits()
-  await Promise.all([PAGES[route.page].preload?.(), loadDescriptions(), MenuContent.preload(), ContextMenu.preload()])
+  await Promise.all([
+    PAGES[route.page].preload?.(),
+    loadDescriptions(),
+    ...[ContextMenu, ...PANE_MENUS].map((menu) => menu.preload()),
+  ])
   if (route.page === 'paste') await Promise.all(DECODER_PARTS.map((part) => part.preload()))
   await act(() => Promise.resolve(render(<App />)))
   return userEvent.setup()

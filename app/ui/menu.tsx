@@ -1,6 +1,6 @@
 /** A button that opens a menu. The menu's code arrives with the first touch of the button, not with the page. */
 import { memo, useState, useTransition, type ComponentType } from 'react'
-import { lazyPart } from './lazy-part.tsx'
+import { type LazyPart, lazyPart } from './lazy-part.tsx'
 import { menuButtonProps, type MenuLabels } from './menu-button.tsx'
 import { PendingOverlay } from './overlay.ts'
 import './menu.css'
@@ -15,7 +15,7 @@ export type { MenuLabels }
 
 interface MenuProps extends MenuLabels {
   /** The component for the open menu: a `MenuContent` with its items. */
-  readonly Open: ComponentType<MenuLabels>
+  readonly Open: ComponentType<MenuLabels> | LazyPart<MenuLabels>
 }
 
 /** Renders a plain button until it is first pressed, and then `Open`. */
@@ -25,7 +25,7 @@ export const Menu = memo(function Menu({ Open, ...labels }: MenuProps) {
   const [isLoading, startLoading] = useTransition()
   if (wanted) return <Open {...labels} />
   const open = (): void => startLoading(() => setWanted(true))
-  const preload = (): void => void MenuContent.preload()
+  const preload = (): void => void ('preload' in Open ? Open : MenuContent).preload()
   return (
     <>
       <button

@@ -9,7 +9,8 @@ import { MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { lacksAll, refuseSecrets, rememberCopy, warnOfMasks } from './copied-part.ts'
-import { copyOf, fileNameOf, nameConstant, type CopyForm } from './copy-forms.ts'
+import { copyOf, nameConstant, type CopyForm } from './copy-forms.ts'
+import { fileNameOf } from './frame-address.ts'
 import { bytesOfPart, type OfferedPart } from './list-parts.ts'
 
 /** The languages that the menu offers: those of common clients. The CLI has more. */

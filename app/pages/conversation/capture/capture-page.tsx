@@ -9,6 +9,7 @@ import {
   useConversation,
   useConversationState,
 } from '../../../features/conversation/conversation-store.ts'
+import { PANE_MENUS } from '../../../features/pane/pane-tools.tsx'
 import type { OpenConversation } from '../../../features/conversation/open-conversation.ts'
 import { storeFiles } from './store-files.ts'
 import { openFiles } from '../../../features/conversation/open-files.ts'
@@ -53,7 +54,15 @@ import '../live/live-page.css'
 const LogView = lazyPart(async () => (await import('../log/log-view.tsx')).LogView, 'The view of the log')
 
 /** Under the CLI these load at once: it can stop before all assets are cached, and a browser's cache can be off. */
-const ESSENTIAL_PARTS = [MenuContent, ContextMenu, SequenceTab, SequenceMenus, FindingStory, PartitionLog]
+const ESSENTIAL_PARTS = [
+  ...PANE_MENUS,
+  MenuContent,
+  ContextMenu,
+  SequenceTab,
+  SequenceMenus,
+  FindingStory,
+  PartitionLog,
+]
 
 /** The Records tab of a capture. A row opens its exchange at the bytes of the record. */
 function RecordsTab({ onOpen }: TabProps) {
