@@ -37,6 +37,21 @@ export function withoutComments(source: SourceText): ChangedText | undefined {
   return removed.length === 0 ? undefined : { ...applyTextChanges(text, removed), removed }
 }
 
+/** An indented row of a literal, in numbers with commas or as a string of hex, and then its comment. */
+const ROW_COMMENT =
+  /^([ \t]+(?:(?:(?:0x|16#|-)?[\da-f]{1,3}, *){1,32}(?:(?:0x|16#)[\da-f]{2} +)?|(?:0x|16#)[\da-f]{2} +|"[\da-f]+"[ +,]+))(?:\/\/|[#%]) .*/gm
+
+/**
+ * Removes the comments beside the rows of a literal, in a text of any length; undefined if there are none. They hold the
+ * values of fields, which can be anything: other bytes, a log's entry, a printed record.
+ */
+export function withoutRowComments(text: string): ChangedText | undefined {
+  const removed = Array.from(text.matchAll(ROW_COMMENT), ({ 0: row, 1: code, index }) =>
+    comment(index + code!.length, index + row.length),
+  )
+  return removed.length === 0 ? undefined : { ...applyTextChanges(text, removed), removed }
+}
+
 const comment = (start: number, end: number): TextChange => ({ start, end, by: ' ', why: 'comment' })
 
 /** Adds the comments that begin before `limit` on a line. Returns where the last comment or string ends. */
