@@ -2,21 +2,24 @@
 import {
   BYTE_FORMS,
   bytesToText,
+  commentedLiteral,
   describeReplaced,
   formatDamagedLine,
   InputError,
+  isLiteralLanguage,
   LITERAL_LANGUAGES,
   literalLabel,
 } from '../../codec/index.ts'
-import { choiceOption, fileArgument } from '../process/arguments.ts'
+import { choiceOption, fileArgument, flagOption } from '../process/arguments.ts'
 import type { Arguments, Command } from '../process/command.ts'
-import { EXIT } from '../process/command.ts'
+import { EXIT, UsageError } from '../process/command.ts'
 import { columns } from '../process/columns.ts'
 import { openInput } from '../input/open-file.ts'
 import { whileOutputIsOpen } from '../process/closed-output.ts'
 import { noteCoverage } from '../input/coverage.ts'
 import type { Io } from '../process/io.ts'
 import { ProgressLine } from '../process/progress.ts'
+import { commentEncoded } from '../encoding/comment-encoded.ts'
 import { readJsonDocuments, Utf8Check } from '../encoding/documents.ts'
 import type { Encoded } from '../encoding/encode-document.ts'
 import { LAYOUTS } from '../encoding/encode-document.ts'
@@ -24,7 +27,6 @@ import { readEncodeOptions } from '../encoding/encode-options.ts'
 import { FrameEncoder } from '../encoding/frame-encoder.ts'
 
 const FORMS = ['hex', 'raw', ...BYTE_FORMS.filter((form) => form !== 'hex')] as const
-type Form = (typeof FORMS)[number]
 
 const HELP = `Usage: wirescope encode [OPTIONS] [FILE]
 
@@ -41,6 +43,7 @@ ${columns([
     '--to FORM',
     `hex (default), raw, base64, base64url, printf (a line for a shell that\nsends the bytes to a broker), or a literal:\n${LITERAL_LANGUAGES.map((language) => `${language} (${literalLabel(language)})`).join(', ')}`,
   ],
+  ['--comments', 'in a literal, a line for each field, with its name and value'],
   [
     '--layout LAYOUT',
     `${LAYOUTS.join(', ')}: the first is the default;\nfor a structure, body leaves out the version before it`,
@@ -67,6 +70,7 @@ export const ENCODE: Command = {
     version: { type: 'string' },
     side: { type: 'string' },
     to: { type: 'string', short: 't' },
+    comments: { type: 'boolean' },
     layout: { type: 'string' },
     'client-id': { type: 'string' },
     'correlation-id': { type: 'string' },
@@ -76,7 +80,7 @@ export const ENCODE: Command = {
 
 async function encode(args: Arguments, io: Io): Promise<number> {
   const file = fileArgument(args)
-  const form = choiceOption(args, 'to', FORMS) ?? 'hex'
+  const format = chooseFormat(args)
   const options = readEncodeOptions(args)
   const encoder = new FrameEncoder(options, io.note)
   const progress = new ProgressLine(io)
@@ -103,7 +107,7 @@ async function encode(args: Arguments, io: Io): Promise<number> {
       const isSingle = count + encoded.length === 1
       for (const one of encoded) {
         count++
-        await io.write(formatEncoded(one, form, isSingle ? '' : ` frame ${count}`))
+        await io.write(format(one, isSingle ? one.name : `${one.name} frame ${count}`))
       }
     }
   })
@@ -113,5 +117,12 @@ async function encode(args: Arguments, io: Io): Promise<number> {
   return input.isDamaged() || damaged > 0 ? EXIT.broken : EXIT.decoded
 }
 
-const formatEncoded = ({ name, bytes }: Encoded, form: Form, number: string): string | Uint8Array =>
-  form === 'raw' ? bytes : `${bytesToText(bytes, form, name + number)}\n`
+/** `name` is that of a literal's constant. */
+function chooseFormat(args: Arguments): (encoded: Encoded, name: string) => string | Uint8Array {
+  const form = choiceOption(args, 'to', FORMS) ?? 'hex'
+  if (!flagOption(args, 'comments'))
+    return ({ bytes }, name) => (form === 'raw' ? bytes : `${bytesToText(bytes, form, name)}\n`)
+  if (!isLiteralLanguage(form))
+    throw new UsageError(`--comments needs source code: choose --to ${LITERAL_LANGUAGES.join(', ')}`)
+  return (encoded, name) => `${commentedLiteral(commentEncoded(encoded), form, name)}\n`
+}

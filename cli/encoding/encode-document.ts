@@ -2,6 +2,7 @@
 import type { ApiInfo, Layout, MessageSchema, Side, Value } from '../../codec/index.ts'
 import {
   ASTERISK,
+  type CommentedBytes,
   decodeFrame,
   decodeMessage,
   encodeFrame,
@@ -37,14 +38,17 @@ export interface Encoded {
   /** `FetchRequest v12`. */
   readonly name: string
   readonly bytes: Uint8Array
+  /** Decodes the frame or body that ends with these bytes. Undefined if their format is not known. */
+  readonly decode: () => Layout | undefined
+  /** The numbers before a structure, which are not in its layout. */
+  readonly leads?: readonly CommentedBytes[]
   /** Whether the input had asterisks in place of secrets. */
   readonly isMasked?: boolean
   readonly notes?: readonly string[]
 }
 
 /** Whether a secret in the frame was replaced by asterisks. Frames without an asterisk are not decoded. */
-const wasMasked = (bytes: Uint8Array, decode: (bytes: Uint8Array) => Layout): boolean =>
-  bytes.includes(ASTERISK) && isMasked(decode(bytes))
+const wasMasked = (bytes: Uint8Array, decode: () => Layout): boolean => bytes.includes(ASTERISK) && isMasked(decode())
 
 /** Throws EncodeError for a value that does not fit, UsageError if the API, version or side is missing. */
 export function encodeDocument(document: BodyDocument, options: EncodeOptions): Encoded {
@@ -61,9 +65,10 @@ export function encodeDocument(document: BodyDocument, options: EncodeOptions): 
   const frame = encodeFrame({ side, apiKey: api.apiKey, version, header: headerOf(document, options, side), body })
   const { layout = 'size+header+body' } = options
   const name = `${message.name} v${version}`
-  const masked = wasMasked(frame, (bytes) => decodeFrame(bytes, { side, apiKey: api.apiKey, version }))
-  if (layout === 'body') return { name, notes, isMasked: masked, bytes: encodeMessage(message, version, body) }
-  return { name, notes, isMasked: masked, bytes: layout === 'header+body' ? frame.subarray(4) : frame }
+  const decode = (): Layout => decodeFrame(frame, { side, apiKey: api.apiKey, version })
+  const described = { name, notes, decode, isMasked: wasMasked(frame, decode) }
+  if (layout === 'body') return { ...described, bytes: encodeMessage(message, version, body) }
+  return { ...described, bytes: layout === 'header+body' ? frame.subarray(4) : frame }
 }
 
 function resolveApiAndSide(document: BodyDocument, options: EncodeOptions): { api: ApiInfo; side: Side } {
@@ -127,11 +132,14 @@ function encodeStructure(
       `--version ${version === undefined ? 'is missing' : `${version} does not exist`}; ${schema.name} has ${lo} to ${hi}`,
     )
   const body = encodeMessage(schema, version, fromKafkaJson(schema, version, document.body))
-  const before = layout === 'body' || schema.type === 'header' ? [] : versionBytes(schema, version)
+  const leads = layout === 'body' || schema.type === 'header' ? [] : listLeads(schema, version)
+  const decode = (): Layout => decodeMessage(schema, version, body)
   return {
     name: `${schema.name} v${version}`,
-    bytes: Uint8Array.from([...before, ...body]),
-    isMasked: wasMasked(body, (bytes) => decodeMessage(schema, version, bytes)),
+    bytes: Uint8Array.from([...leads.flatMap(({ bytes }) => [...bytes]), ...body]),
+    decode,
+    leads,
+    isMasked: wasMasked(body, decode),
   }
 }
 
@@ -139,8 +147,11 @@ function encodeStructure(
  * The bytes before a structure that give its type or version: the int16 type for keys of coordinators; frame version,
  * type and version as varints for metadata records; the int16 version for all others.
  */
-function versionBytes({ type, apiKey = 0 }: MessageSchema, version: number): number[] {
-  if (type === 'metadata') return [1, apiKey, version]
-  const number = type === 'coordinator-key' ? apiKey : version
-  return [number >> 8, number & 0xff]
+function listLeads({ type, apiKey = 0 }: MessageSchema, version: number): CommentedBytes[] {
+  const lead = (name: string, value: number): CommentedBytes => ({
+    bytes: type === 'metadata' ? Uint8Array.of(value) : Uint8Array.of(value >> 8, value),
+    comment: `${name} = ${value}`,
+  })
+  if (type === 'metadata') return [lead('frameVersion', 1), lead('apiKey', apiKey), lead('apiVersion', version)]
+  return [type === 'coordinator-key' ? lead('recordType', apiKey) : lead('version', version)]
 }

@@ -5,6 +5,7 @@ import {
   decodeAs,
   getApi,
   InputError,
+  int32At,
   isBroken,
   isVersionRefusal,
   type Layout,
@@ -38,12 +39,22 @@ export async function rewriteFrame(
   const { frame, notes } =
     version === known.version ? { frame: known, notes: [] } : await convert(known, version, label, request)
   const name = `${api?.name ?? ''} ${side} v${version}`
-  if (frame.isMessage === false) return { name, bytes: frame.bytes }
+  if (frame.isMessage === false) return { name, bytes: frame.bytes, decode: () => decodeOther(frame.bytes) }
   let { bytes } = frame
   const header = { correlationId: options.correlationId, clientId: side === 'request' ? options.clientId : undefined }
   for (const [field, value] of Object.entries(header))
     if (value !== undefined) bytes = await setHeaderField({ ...frame, bytes }, field, value, label)
-  return { name, notes, bytes: toLayout({ ...frame, bytes }, options.layout, label) }
+  const written = toLayout({ ...frame, bytes }, options.layout, label)
+  const hasGainedSize = written.length > bytes.length
+  const whole = hasGainedSize ? { ...frame, bytes: written, lacksSize: false } : { ...frame, bytes }
+  return { name, notes, bytes: written, decode: () => decode(whole) }
+}
+
+/** A SASL token has its size. Of a log directory's parts, only batches are known. */
+function decodeOther(bytes: Uint8Array): Layout | undefined {
+  const isToken = bytes.length >= SIZE_BYTES && int32At(bytes, 0) === bytes.length - SIZE_BYTES
+  const layout = decodeAs(bytes, { format: isToken ? 'reading:sasl-frame' : 'recordset' })
+  return isToken || layout.problems.length === 0 ? layout : undefined
 }
 
 const formatOf = ({ lacksSize }: LoggedDocument): 'header+body' | 'size+header+body' =>

@@ -21,7 +21,8 @@ async function copyAs(page: Page, menu: string, form: string, part?: RegExp): Pr
 const REQUEST = 'Copy the request as'
 
 /** The numbers between the first bracket and the last: what a compiler would read. */
-const numbersIn = (code: string): string => {
+const numbersIn = (commented: string): string => {
+  const code = commented.replace(/(?:\/\/|#) .*/g, '')
   const list = code.slice(code.search(/[[{(]\s*\n/) + 1, code.search(/\n[\])}]/))
   return Buffer.from(
     list.split(',').flatMap((number) => (number.trim() === '' ? [] : [Number(number) & 255])),

@@ -36,6 +36,9 @@ const CORES_PER_STAGE = 2
 /** Programs that some tests use. Those tests skip themselves where the program is missing. */
 const OPTIONAL_PROGRAMS = ['bash', 'python3', 'lz4', 'zstd', 'tshark', 'nginx']
 
+/** For `compile-literals.test.ts`. No run requires them. */
+const COMPILERS = ['gcc', 'go', 'javac', 'rustc', 'ruby', 'escript', 'elixir']
+
 const args = process.argv.slice(2)
 const isAll = args.includes('--all')
 const isQuick = !isAll && !args.includes('--slow')
@@ -92,7 +95,9 @@ const STAGES = [
   ...(isQuick ? [E2E, BUILT] : [BUILT, UNIT]),
 ]
 
-const missing = OPTIONAL_PROGRAMS.filter((program) => spawnSync(program, ['--version']).error !== undefined)
+/** @param {string} program @returns {boolean} */
+const isMissing = (program) => spawnSync(program, ['--version']).error !== undefined
+const missing = OPTIONAL_PROGRAMS.filter(isMissing)
 const problem = checkSetup()
 if (problem !== undefined) {
   console.error(problem)
@@ -198,7 +203,8 @@ function printSummary() {
     .slice(0, MAX_SLOW_FILES)
   if (slowest.length > 0)
     console.log(`Slowest files:\n${slowest.map(({ file, ms }) => `${formatSeconds(ms)}  ${file}`).join('\n')}\n`)
-  if (missing.length > 0) console.log(`Skipped: the tests that need ${missing.join(', ')} (not installed).`)
+  const skipped = [...missing, ...(isQuick ? [] : COMPILERS.filter(isMissing))]
+  if (skipped.length > 0) console.log(`Skipped: the tests that need ${skipped.join(', ')} (not installed).`)
   if (kafkaProblem !== undefined) console.log(`Skipped: the tests against Kafka. ${kafkaProblem}`)
   if (isQuick)
     console.log('`npm test -- --slow` adds lint, formatting, the slow tests, earlier releases and real Kafka.')

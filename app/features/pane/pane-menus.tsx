@@ -16,6 +16,7 @@ import { MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { announce } from '../../ui/messages.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useView } from '../../ui/view-store.ts'
+import { useCommentChoice } from '../../viewer/copy/comment-choice.ts'
 import { CopyMenu, labelWithSize, listCopyItems } from '../../viewer/copy/copy-menu.tsx'
 import { findFirstPart, listParts } from '../../viewer/copy/list-parts.ts'
 import type { SideHandle } from './frame-side.tsx'
@@ -67,9 +68,10 @@ export function MoreMenu(labels: MenuLabels) {
     tools.listPeers?.() ?? [],
   )
   const { parts, first } = useParts()
+  const commentChoice = useCommentChoice()
   const otherParts = parts
     .filter((one) => one !== first)
-    .map((one) => ({ label: labelWithSize(one), groups: listCopyItems(one) }))
+    .map((one) => ({ label: labelWithSize(one), groups: listCopyItems(one, commentChoice) }))
   // The grid's state is read when the menu opens, because the style sheet and the selection can change it too.
   const [grid, setGrid] = useState(readGrid)
   function readGrid() {
@@ -108,7 +110,7 @@ export function MoreMenu(labels: MenuLabels) {
       ...pageItems,
       isPhone && {
         label: first.kind === 'frame' ? 'Copy' : `Copy ${labelWithSize(first)}`,
-        groups: listCopyItems(first),
+        groups: listCopyItems(first, commentChoice),
       },
       isPhone && otherParts.length > 0 && { label: 'Copy a part', groups: [{ items: otherParts }] },
     ),

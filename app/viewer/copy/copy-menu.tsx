@@ -1,13 +1,22 @@
 /** The menu that copies a frame, or a part of it, in various forms, and downloads its bytes. */
 import { save } from '../../ui/save-bytes.ts'
 import { useState } from 'react'
-import { formatCount, literalLabel, LITERAL_LANGUAGES } from '../../../codec/index.ts'
+import {
+  commentedLiteral,
+  commentFields,
+  formatCount,
+  isLiteralLanguage,
+  literalLabel,
+  LITERAL_LANGUAGES,
+  type Range,
+} from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
-import type { MenuGroup } from '../../ui/menu-content.tsx'
+import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
 import { MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
+import { commentStore, isCommentedByDefault, useCommentChoice } from './comment-choice.ts'
 import { lacksAll, refuseSecrets, rememberCopy, warnOfMasks } from './copied-part.ts'
 import { copyOf, nameConstant, type CopyForm } from './copy-forms.ts'
 import { fileNameOf } from './frame-address.ts'
@@ -36,22 +45,23 @@ export function CopyMenu({ parts, first, ...labels }: CopyMenuProps) {
   }))
   const onReset = (): void => onChange(undefined)
   const subject = options.length > 1 ? { title: 'What to copy', value, options, onChange, onReset } : undefined
-  return (
-    <MenuContent {...labels} groups={listCopyItems(parts.find(({ id }) => id === value) ?? first)} subject={subject} />
-  )
+  const groups = listCopyItems(parts.find(({ id }) => id === value) ?? first, useCommentChoice())
+  return <MenuContent {...labels} groups={groups} subject={subject} />
 }
 
 /** The items that copy a part. */
-export function listCopyItems(offered: OfferedPart): MenuGroup[] {
+export function listCopyItems(offered: OfferedPart, commentChoice: boolean | undefined): MenuGroup[] {
   const { document, layout } = offered
   const part = bytesOfPart(offered)
   const { spec } = offered.state
+  const hasComments = commentChoice ?? isCommentedByDefault(offered)
+  const findMasked = (): Range[] =>
+    viewStore.getState().secretsShown ? [] : documentSecrets(document.store.getState(), layout)
 
   /** Masked bytes leave the page only if the user confirms that. */
   const guard = (done: 'copied' | 'saved', command: () => void | Promise<void>): void => {
     const state = document.store.getState()
-    const all = viewStore.getState().secretsShown ? [] : documentSecrets(state, layout)
-    const secrets = all.filter(({ start, end }) => start < part.end && end > part.start)
+    const secrets = findMasked().filter(({ start, end }) => start < part.end && end > part.start)
     const run = async (): Promise<void> => {
       await command()
       warnOfMasks(state, layout.bytes.subarray(part.start, part.end))
@@ -59,9 +69,15 @@ export function listCopyItems(offered: OfferedPart): MenuGroup[] {
     if (secrets.length > 0 && !lacksAll(state, layout, secrets)) refuseSecrets(secrets, () => void run(), done)
     else void run()
   }
+  const write = (form: CopyForm): string => {
+    const constant = nameConstant(offered)
+    if (!hasComments || !isLiteralLanguage(form)) return copyOf(form, layout, part, spec, constant)
+    const options = { range: part, secrets: findMasked(), showSecrets: viewStore.getState().secretsShown }
+    return commentedLiteral(commentFields(layout, options), form, constant)
+  }
   const copy = async (form: CopyForm, label: string): Promise<void> => {
     try {
-      const text = copyOf(form, layout, part, spec, nameConstant(offered))
+      const text = write(form)
       rememberCopy(text, layout.bytes.subarray(part.start, part.end), layout)
       await copyAndSay(nameInSentence(offered), text, label)
     } catch (error) {
@@ -79,12 +95,18 @@ export function listCopyItems(offered: OfferedPart): MenuGroup[] {
     viewStore.getState().openPicture({ document: document.id, row, start: part.start, end: part.end })
   }
   const languages = LANGUAGES.map((language) => item(language, literalLabel(language)))
+  const comments: MenuItem = {
+    label: 'Comments',
+    checked: hasComments,
+    staysOpen: true,
+    onSelect: () => commentStore.setState({ choice: !hasComments }),
+  }
   return [
     { items: [item('hex', 'Hex'), item('fields', 'Hex with fields'), item('base64', 'Base64')] },
     { items: [item('json', 'Kafka JSON'), item('text', 'Text tree'), item('markdown', 'Markdown table')] },
     {
       items: [
-        { label: 'Source code', groups: [{ items: languages }] },
+        { label: 'Source code', groups: [{ items: languages }, { items: [comments] }] },
         item('printf', 'printf | nc'),
         { label: 'Picture…', movesFocus: true, onSelect: showPicture },
         { label: 'Download', hint: formatCount(part.end - part.start, 'byte'), onSelect: download },

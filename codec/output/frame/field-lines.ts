@@ -36,15 +36,24 @@ interface Field {
   readonly length: string | undefined
 }
 
-/** Each row with bytes of its own. */
-function* fieldsOf(layout: Layout, options: FieldLineOptions): Iterable<Field> {
-  const { range = { start: 0, end: Infinity }, showSecrets = false } = options
-  const { secrets = showSecrets ? [] : findSecrets(layout) } = options
+interface Leaf extends Range {
+  readonly row: number
+  readonly path: string
+}
+
+/** Each row with bytes of its own, as far as those are in the range. */
+export function* listLeaves(layout: Layout, range: Range = { start: 0, end: Infinity }): Iterable<Leaf> {
   let row = -1
   for (const path of allPaths(layout)) {
     row++
     const [start, end] = [Math.max(layout.start(row), range.start), Math.min(layout.end(row), range.end)]
-    if (!layout.isLeaf(row) || start >= end) continue
+    if (layout.isLeaf(row) && start < end) yield { row, path, start, end }
+  }
+}
+
+function* fieldsOf(layout: Layout, options: FieldLineOptions): Iterable<Field> {
+  const { range, showSecrets = false, secrets = showSecrets ? [] : findSecrets(layout) } = options
+  for (const { row, path, start, end } of listLeaves(layout, range)) {
     const { region, type, role } = layout.shape(row)
     // The length is -1, but no unsigned varint is.
     const isNull = (role === 'compactCount' || role === 'compactMeasure') && layout.value(row) === -1

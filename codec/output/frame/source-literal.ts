@@ -18,11 +18,15 @@ export const LITERAL_LANGUAGES = [
 ] as const
 export type LiteralLanguage = (typeof LITERAL_LANGUAGES)[number]
 
+export const isLiteralLanguage = (form: string): form is LiteralLanguage => Object.hasOwn(LITERAL_FORMS, form)
+
 interface LiteralForm {
   readonly label: string
   readonly open: (name: string, count: number) => string
   readonly byte: (byte: number) => string
   readonly close: string
+  /** What begins a comment that ends with its line. */
+  readonly comment: string
   /** Whether a comma is allowed after the last element. */
   readonly trailingComma: boolean
   /** How names are written in this language. */
@@ -33,22 +37,32 @@ const hex = (byte: number): string => `0x${hexDigits(byte, 2)}`
 const snake = (words: readonly string[]): string => words.join('_')
 const camel = (words: readonly string[]): string => words.map((word, i) => (i === 0 ? word : capitalise(word))).join('')
 
-const FORMS: Readonly<Record<LiteralLanguage, LiteralForm>> = {
+export const LITERAL_FORMS: Readonly<Record<LiteralLanguage, LiteralForm>> = {
   c: {
     label: 'C',
     open: (name) => `unsigned char ${name}[] = {`,
     byte: hex,
     close: '};',
+    comment: '//',
     trailingComma: true,
     name: snake,
   },
-  go: { label: 'Go', open: (name) => `var ${name} = []byte{`, byte: hex, close: '}', trailingComma: true, name: camel },
+  go: {
+    label: 'Go',
+    open: (name) => `var ${name} = []byte{`,
+    byte: hex,
+    close: '}',
+    comment: '//',
+    trailingComma: true,
+    name: camel,
+  },
   java: {
     label: 'Java',
     open: (name) => `byte[] ${name} = {`,
     // A Java byte has a sign, and a hexadecimal number above 0x7f would need a cast.
     byte: (byte) => String((byte << 24) >> 24),
     close: '};',
+    comment: '//',
     trailingComma: true,
     name: camel,
   },
@@ -57,6 +71,7 @@ const FORMS: Readonly<Record<LiteralLanguage, LiteralForm>> = {
     open: (name, count) => `let ${name}: [u8; ${count}] = [`,
     byte: hex,
     close: '];',
+    comment: '//',
     trailingComma: true,
     name: snake,
   },
@@ -65,6 +80,7 @@ const FORMS: Readonly<Record<LiteralLanguage, LiteralForm>> = {
     open: (name) => `${name} = bytes([`,
     byte: hex,
     close: '])',
+    comment: '#',
     trailingComma: true,
     name: snake,
   },
@@ -73,6 +89,7 @@ const FORMS: Readonly<Record<LiteralLanguage, LiteralForm>> = {
     open: (name) => `const ${name} = new Uint8Array([`,
     byte: hex,
     close: '])',
+    comment: '//',
     trailingComma: true,
     name: camel,
   },
@@ -81,6 +98,7 @@ const FORMS: Readonly<Record<LiteralLanguage, LiteralForm>> = {
     open: (name) => `const ${name} = Buffer.from([`,
     byte: hex,
     close: '])',
+    comment: '//',
     trailingComma: true,
     name: camel,
   },
@@ -89,6 +107,7 @@ const FORMS: Readonly<Record<LiteralLanguage, LiteralForm>> = {
     open: (name) => `${name} = [`,
     byte: hex,
     close: "].pack('C*')",
+    comment: '#',
     trailingComma: true,
     name: snake,
   },
@@ -97,6 +116,7 @@ const FORMS: Readonly<Record<LiteralLanguage, LiteralForm>> = {
     open: (name) => `${capitalise(name)} = <<`,
     byte: (byte) => `16#${hexDigits(byte, 2)}`,
     close: '>>.',
+    comment: '%',
     trailingComma: false,
     name: camel,
   },
@@ -105,13 +125,14 @@ const FORMS: Readonly<Record<LiteralLanguage, LiteralForm>> = {
     open: (name) => `${name} = <<`,
     byte: hex,
     close: '>>',
+    comment: '#',
     trailingComma: false,
     name: snake,
   },
 }
 
 /** The usual name of the language. */
-export const literalLabel = (language: LiteralLanguage): string => FORMS[language].label
+export const literalLabel = (language: LiteralLanguage): string => LITERAL_FORMS[language].label
 
 const BYTES_PER_LINE = 16
 
@@ -120,9 +141,9 @@ const BYTES_PER_LINE = 16
  * of the language.
  */
 export function sourceLiteral(bytes: Uint8Array, language: LiteralLanguage, name = 'frame'): string {
-  const form = FORMS[language]
-  if (language === 'java' && bytes.length > MAX_JAVA_ARRAY_BYTES) return javaText(bytes, form.name(wordsOf(name)))
-  const open = form.open(form.name(wordsOf(name)), bytes.length)
+  const form = LITERAL_FORMS[language]
+  if (isTooLongForArray(bytes, language)) return javaText(bytes, nameIn(language, name))
+  const open = form.open(nameIn(language, name), bytes.length)
   if (bytes.length === 0) return open + form.close
   const texts = Array.from(bytes, form.byte)
   const width = texts.reduce((max, text) => Math.max(max, text.length), 0)
@@ -137,6 +158,12 @@ export function sourceLiteral(bytes: Uint8Array, language: LiteralLanguage, name
 
 /** Java compiles each element of an array to up to seven bytes of code, and a method has at most 65,535. */
 const MAX_JAVA_ARRAY_BYTES = 8192
+
+export const isTooLongForArray = (bytes: Uint8Array, language: LiteralLanguage): boolean =>
+  language === 'java' && bytes.length > MAX_JAVA_ARRAY_BYTES
+
+/** Any words as a name in the style of the language. */
+export const nameIn = (language: LiteralLanguage, words: string): string => LITERAL_FORMS[language].name(wordsOf(words))
 
 /** The bytes in base64, because the length of a text costs no code. */
 function javaText(bytes: Uint8Array, name: string): string {
