@@ -1,7 +1,12 @@
 /** Reads the key of an array's element from a layout: the name of a topic, a partition, a member or a broker. */
 import { ZERO_UUID } from '../bytes/uuid.ts'
 import type { Layout } from '../layout/layout.ts'
-import { PARTITION_FIELDS, PARTITION_LIST_FIELDS, TOPIC_NAME_FIELDS } from '../schema/identifying-fields.ts'
+import {
+  isIdentifyingField,
+  PARTITION_FIELDS,
+  PARTITION_LIST_FIELDS,
+  TOPIC_NAME_FIELDS,
+} from '../schema/identifying-fields.ts'
 import { findNamingField } from './element-keys.ts'
 
 export type TopicNames = ReadonlyMap<string, string> | undefined
@@ -90,6 +95,41 @@ export function findElementKey(
   if (row === undefined) return undefined
   // Some schemas make the id the key, although the name is beside it.
   return readKey(layout, field?.name === 'TopicId' ? findTopicRow(layout, element)! : row, names)
+}
+
+const createdTopics = new WeakMap<Layout, TopicNames>()
+
+/** The metadata log names a topic only once, and then uses its id. */
+function findCreatedTopics(layout: Layout): TopicNames {
+  if (createdTopics.has(layout)) return createdTopics.get(layout)
+  const names = new Map<string, string>()
+  for (let row = 0; row < layout.rowCount; row++) {
+    const [name, id] = layout.shape(row).struct?.name === 'TopicRecord' ? listSetFields(layout, row) : []
+    if (id !== undefined) names.set(layout.value(id) as string, layout.value(name!) as string)
+  }
+  createdTopics.set(layout, names)
+  return names
+}
+
+/**
+ * What a record's key or value in one of Kafka's schemas is about: its names, then its partition. Without either, the id
+ * that it begins with. Only fields that identify something count, so a config's value never does.
+ */
+export function listRecordKeys(layout: Layout, part: number, given?: TopicNames): ElementKey[] {
+  const rows = listSetFields(layout, part)
+  const id = rows.find((row) => layout.name(row) === 'TopicId')
+  const created = id === undefined ? undefined : findCreatedTopics(layout)
+  const names = created?.has(layout.value(id!) as string) ? created : (given ?? layout.subject.topicNames)
+  const partition = findPartitionKey(layout, part, names)
+  const topic = partition && findTopicRow(layout, part)
+  const isName = (row: number): boolean => {
+    const { name } = layout.shape(row)
+    return row !== topic && typeof layout.value(row) === 'string' && (name === 'group' || isIdentifyingField(name))
+  }
+  const keys = [...rows.filter(isName).map((row) => readKey(layout, row, names)), ...(partition ? [partition] : [])]
+  const [first] = rows
+  const isOnlyId = keys.length === 0 && first !== undefined && layout.name(first).endsWith('Id')
+  return isOnlyId ? [readKey(layout, first, names)] : keys
 }
 
 /** Whether a frame has a topic's name beside its id, as a Metadata response does. */

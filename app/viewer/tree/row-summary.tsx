@@ -8,6 +8,7 @@ import {
   listUnderReplicated,
   meaningOf,
   nameElement,
+  nameRecordPart,
   UNDER_REPLICATED,
   type Layout,
   type TopicNames,
@@ -34,7 +35,7 @@ interface Piece {
 
 /** A value with its name, or plain text. */
 interface SummaryPart {
-  readonly name?: string
+  readonly name?: string | undefined
   readonly value?: readonly Piece[]
   readonly className?: 'row-element' | 'is-unusual'
 }
@@ -83,7 +84,17 @@ export function summarize(flat: FlatTree, entry: number, showSecrets: boolean, t
   if (holdsScalars(layout, row)) return [{ value: piecesOf(row) }]
   if (isArray(shape) || shape.code.toLowerCase().endsWith('records')) return []
   if (shape.role === 'batch') return summarizeBatch(layout, row)
-  if (shape.role === 'record' || shape.role === 'message') return named(keyAndValue(row))
+  if (shape.role === 'record' || shape.role === 'message') {
+    const parts = keyAndValue(row)
+    // Kafka's own types say which part they are, and its metadata records never have a key.
+    const isOwnType = (at: number): boolean => layout.shape(at).struct !== undefined
+    const isImplied = (at: number): boolean => at === parts[0] && !layout.content(at) && parts.some(isOwnType)
+    return parts.flatMap((at): SummaryPart[] => {
+      const words = nameRecordPart(layout, at, topicNames)
+      if (!words) return isImplied(at) ? [] : named([at])
+      return [{ name: isOwnType(at) ? undefined : layout.name(at), value: separate(words, ' ') }]
+    })
+  }
   if (shape.role === 'recordHeader') return [pair(row)]
   if (isHeaderCount(shape)) {
     const headers = layout.children(layout.parent(row)).filter((at) => layout.shape(at).role === 'recordHeader')

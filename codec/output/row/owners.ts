@@ -1,8 +1,9 @@
 /** Names the elements of arrays by their keys, so that a row deep in a frame can say whose it is. */
 import { visibleText } from '../../bytes/visible-text.ts'
-import { type ElementKey, findElementKey, type TopicNames } from '../../edit/find-element-key.ts'
+import { type ElementKey, findElementKey, listRecordKeys, type TopicNames } from '../../edit/find-element-key.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { elementName, labelValue } from './labels.ts'
+import { meaningOf } from './meaning.ts'
 
 /** What every view calls an element, escaped for display: `orders`, `orders-2`, `broker 1`. A record has its key. */
 export function nameElement(layout: Layout, element: number, names?: TopicNames): ElementKey | undefined {
@@ -12,6 +13,29 @@ export function nameElement(layout: Layout, element: number, names?: TopicNames)
   }
   const key = findElementKey(layout, element, names)
   return key && { ...key, text: visibleText(key.text) }
+}
+
+/**
+ * Words for a record's key or value whose format is known, each with its row: `TopicRecord` and `"saz"`, `COMMIT`, or
+ * `Avro shop.Order`. Undefined for other bytes.
+ */
+export function nameRecordPart(
+  layout: Layout,
+  part: number,
+  names?: TopicNames,
+): Pick<ElementKey, 'row' | 'text'>[] | undefined {
+  const { carries, struct, secret } = layout.shape(part)
+  if (carries === undefined || secret === true || layout.isLeaf(part)) return undefined
+  if (!struct) return [{ row: part, text: visibleText(carries) }]
+  if (struct.name === 'ControlRecordTypeSchema') {
+    const row = layout.subtreeEnd(part) - 1
+    return [{ row, text: meaningOf(layout, row)?.split(',', 1)[0] ?? struct.name }]
+  }
+  const keys = listRecordKeys(layout, part, names).map(({ row, text }) => ({
+    row,
+    text: /string/i.test(layout.shape(row).code) ? labelValue(layout, row).text : visibleText(text),
+  }))
+  return [{ row: part, text: visibleText(struct.name) }, ...keys]
 }
 
 /** A struct in an array, or a number in a list of partitions. */
