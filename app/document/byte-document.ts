@@ -57,6 +57,9 @@ export interface LastEdit extends Pick<DocumentState, 'layout' | 'opened'> {
   readonly path: string
 }
 
+/** An edit, and those that belong to it: all are made, in order and in one undo step, or none. */
+type Edits = Edit & { readonly also?: readonly Edit[] | undefined }
+
 export interface DocumentState extends DocumentSource {
   /** The layout of exactly these bytes. */
   readonly layout: Layout
@@ -94,12 +97,12 @@ export interface ByteDocument extends Undoable {
    * edit, also those of opened rows. Never rejects. An edit other than `set` has `follow`, unless it says otherwise.
    * `formats` replaces the chosen formats in the same undo step.
    */
-  edit(edit: Edit, formats?: Formats): Promise<void>
+  edit(edit: Edits, formats?: Formats): Promise<void>
   /**
    * Like an edit that sets the value, but the field keeps its row until `settle`: the bytes around it keep their
    * reading, and a value that would remove the field waits. All keystrokes until then are one undo step.
    */
-  type(path: string, value: Value, follow?: boolean): Promise<void>
+  type(path: string, value: Value, follow?: boolean, also?: Edits['also']): Promise<void>
   /**
    * Ends typing in a field: the value stays, its refusal is cleared, and the next keystroke starts a new undo step.
    * `next` is the field that has the focus now.
@@ -248,12 +251,13 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   }
 
   /** The bytes after an edit; undefined if it was refused, or if the bytes were replaced meanwhile. */
-  const tryEdit = async (layout: Layout, edit: Edit) => {
+  const tryEdit = async (before: Decoded, { also = [], ...edit }: Edits) => {
     const started = epoch
     const { lockReason } = store.getState()
     try {
       if (lockReason) throw new Error(lockReason)
-      const result = await splice(layout, edit)
+      let result = await splice(before.layout, edit)
+      for (const next of also) result = await splice(decoded({ ...before, bytes: result.bytes }).layout, next)
       return started === epoch ? result : undefined
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error)
@@ -262,17 +266,21 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     }
   }
 
-  const performEdit = async (edit: Edit, { isTyped = false, formats }: { isTyped?: boolean; formats?: Formats }) => {
+  const performEdit = async (edit: Edits, { isTyped = false, formats }: { isTyped?: boolean; formats?: Formats }) => {
     const { op, path } = edit
     const now = store.getState()
     const continued = op === 'set' && typing?.path === path ? typing : undefined
     const before = continued?.before ?? now
-    const result = await tryEdit(before.layout, edit)
+    const result = await tryEdit(before, edit)
     if (!result) return
     const isFromInput = isTyped || edit === continued?.waiting
     if (continued) continued.waiting = undefined
     const spec = specAfter(before, result.bytes)
-    let after = decodeEdited(before, { bytes: result.bytes, spec, formats: formats ?? now.formats }, edit)
+    let after = decodeEdited(
+      before,
+      { bytes: result.bytes, spec, formats: formats ?? now.formats },
+      edit.also ? undefined : edit,
+    )
     const next = toSource(after)
     if (isSameSource(next, now)) {
       if (now.refusal !== null) store.setState({ refusal: null })
@@ -375,8 +383,8 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       await queue.add(() => performEdit(following, { formats }), edit.op === 'set' ? edit.path : undefined)
       await rows.settled()
     },
-    async type(path, value, follow) {
-      await queue.add(() => performEdit({ op: 'set', path, value, follow }, { isTyped: true }), path)
+    async type(path, value, follow, also) {
+      await queue.add(() => performEdit({ op: 'set', path, value, follow, also }, { isTyped: true }), path)
       await rows.settled()
     },
     settle(next) {

@@ -152,7 +152,7 @@ const toRuleEntry = (violation: Violation): Entry => ({
   title: violation.rule,
   text: [violation.rule, formatViolationReaction(violation)].filter(Boolean).join(' '),
   remedy: formatViolationFix(violation),
-  fixes: violation.fix ? [[violation.fix]] : [],
+  fixes: violation.fix ? [[violation.fix, ...(violation.moreFixes ?? [])]] : [],
   violation,
 })
 

@@ -10,6 +10,7 @@
  * real broker.
  */
 import { hexDigits } from '../bytes/hex.ts'
+import { formatQuantity } from '../bytes/quantities.ts'
 import { quotedText } from '../bytes/visible-text.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
@@ -68,6 +69,11 @@ export interface Violation {
   readonly byDefault?: { readonly reaction: Reaction; readonly setting: string }
   /** An edit for `applyEdit`, if the right value is obvious. */
   readonly fix?: { readonly op: 'set'; readonly path: string; readonly value: Value }
+  /**
+   * With `fix`: those of the other fields that break the same rule, if there are any. It is one mistake.
+   * @internal
+   */
+  readonly moreFixes?: readonly NonNullable<Violation['fix']>[]
 }
 
 /** The rules of a field, and the next steps of their paths. */
@@ -139,12 +145,22 @@ export function checkFields(
   return new Map([...found].sort(([a], [b]) => rank(a) - rank(b)))
 }
 
-function toViolation(rule: RuleText, field: Field): Violation {
+/** Each field of a fix decodes the request again. */
+const MAX_FIXED_FIELDS = 1000
+
+function findFix(rule: RuleText, field: Field): Violation['fix'] {
+  const value = rule.fix?.(field)
+  return value === undefined ? undefined : { op: 'set', path: field.layout.path(field.row), value }
+}
+
+/** `others` break the same rule. */
+function toViolation(rule: RuleText, field: Field, others: readonly Field[] = []): Violation {
   const { layout, row } = field
   const path = layout.path(row)
   const reaction = resolveReaction(layout, rule)
   const { setting } = rule
-  const value = rule.fix?.(field)
+  const fix = findFix(rule, field)
+  const moreFixes = fix ? others.flatMap((other) => findFix(rule, other) ?? []) : []
   return {
     code: rule.code,
     path,
@@ -152,7 +168,8 @@ function toViolation(rule: RuleText, field: Field): Violation {
     end: layout.end(row),
     rule: rule.explain?.(field) ?? rule.sentence.replace('$', layout.shape(row).name),
     ...(reaction && (setting === undefined ? { reaction } : { byDefault: { reaction, setting } })),
-    ...(value !== undefined && { fix: { op: 'set', path, value } }),
+    ...(fix && { fix }),
+    ...(moreFixes.length > 0 && { moreFixes }),
   }
 }
 
@@ -166,9 +183,15 @@ export function findViolations(layout: Layout, isReadable: boolean, decompressed
   }
   if (!isReadable) return []
   const size = findSizeRule(layout)
+  const breaches = new Map<BrokerRule, Field[]>()
+  const broken = checkFields(layout, decompressed, (rule, field) => {
+    const fields = breaches.get(rule) ?? []
+    if (fields.length < MAX_FIXED_FIELDS) fields.push(field)
+    breaches.set(rule, fields)
+  })
   return [
     ...[...findExceededLimits(layout)].map(([rule, row]) => toViolation(rule, new Field(layout, row))),
-    ...[...checkFields(layout, decompressed)].map(([rule, field]) => toViolation(rule, field)),
+    ...[...broken].map(([rule, field]) => toViolation(rule, field, breaches.get(rule)!.slice(1))),
     ...(size ? [toViolation(size, new Field(layout, Math.max(0, layout.at(0))))] : []),
   ]
 }
@@ -177,12 +200,17 @@ export function findViolations(layout: Layout, isReadable: boolean, decompressed
 export const formatViolationReaction = ({ reaction, byDefault }: Violation): string | undefined =>
   byDefault ? formatDefaultReaction(byDefault.reaction, byDefault.setting) : reaction && formatReaction(reaction)
 
-/** `Set it to -1.` */
-export function formatViolationFix({ fix }: Violation): string | undefined {
+/** `Set it to -1.`, or `Set it to -1, and likewise ReplicationFactor.` */
+export function formatViolationFix({ fix, moreFixes = [] }: Violation): string | undefined {
   if (!fix) return undefined
-  const { value } = fix
-  if (typeof value === 'object' && value !== null) return 'Make it empty.'
-  return `Set it to ${typeof value === 'string' ? quotedText(value) : String(value)}.`
+  const { value, path } = fix
+  const isList = typeof value === 'object' && value !== null
+  const action = isList ? 'Make it empty' : `Set it to ${typeof value === 'string' ? quotedText(value) : String(value)}`
+  const [other] = moreFixes
+  if (!other) return `${action}.`
+  const nameStart = path.lastIndexOf('.') + 1
+  const isSibling = moreFixes.length === 1 && other.path.startsWith(path.slice(0, nameStart))
+  return `${action}, and likewise ${isSibling ? other.path.slice(nameStart) : formatQuantity(moreFixes.length, 'more field')}.`
 }
 
 /** The offset and path, the rule, the broker's reaction and the fix. */

@@ -20,7 +20,7 @@ export function applyFix(
     // `onStep` may have opened the bytes on another page.
     if (document.store.getState().bytes === bytes) document.markFix(before.layout, splices)
   } else {
-    for (const edit of fix) void document.edit(edit)
+    void document.edit({ ...fix[0]!, also: fix.length > 1 ? fix.slice(1) : undefined })
     document.settle()
     if (fix.length > 1) void document.flush().then(() => document.markFix(before.layout))
     // The row was unfolded only because it had a problem. Selecting it keeps it in view.

@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest'
+import { API, encodeFrame, hexEncode, type StructValue } from '../../../codec/index.ts'
+import { createByteDocument } from '../../document/byte-document.ts'
+import { applyFix } from './apply-fix.ts'
+import type { JudgedFrame } from './use-verdicts.ts'
+import { judge } from './verdict.ts'
+
+const MESSAGE = { side: 'request', apiKey: API.CreateTopics, version: 7 } as const
+const assignments = [{ partitionIndex: 0, brokerIds: [1] }]
+
+/** The last topic has no assignments, so its counts are right. */
+function createTopics(count: number, counts: StructValue): Uint8Array {
+  const topics = Array.from({ length: count }, (_, i) => ({ name: `t${i}`, assignments, ...counts }))
+  const sound = { name: 'sound', numPartitions: 3, replicationFactor: 2 }
+  return encodeFrame({ ...MESSAGE, body: { topics: [...topics, sound], timeoutMs: 1000 } })
+}
+
+for (const [count, replicationFactor, remedy] of [
+  [1, -1, 'Set it to -1.'],
+  [1, 1, 'Set it to -1, and likewise ReplicationFactor.'],
+  [2, -1, 'Set it to -1, and likewise 1 more field.'],
+  [3, 1, 'Set it to -1, and likewise 5 more fields.'],
+  [500, 1, 'Set it to -1, and likewise 999 more fields.'],
+] as const)
+  it(`one fix and one undo step: ${remedy}`, { tags: count > 3 ? 'slow' : [] }, async () => {
+    const bytes = createTopics(count, { numPartitions: 1, replicationFactor })
+    const document = createByteDocument({ id: 'request', bytes, spec: { format: 'size+header+body', ...MESSAGE } })
+    const { fix, fault } = judge(document.store.getState(), { diagnosis: null })
+    expect(fault?.remedy).toBe(remedy)
+    applyFix({ shown: { document } } as JudgedFrame, fix!)
+    await document.flush()
+    const getHex = (): string => hexEncode(document.store.getState().bytes)
+    expect(getHex()).toBe(hexEncode(createTopics(count, { numPartitions: -1, replicationFactor: -1 })))
+    document.undo()
+    expect(getHex()).toBe(hexEncode(bytes))
+  })
