@@ -1,4 +1,4 @@
-/** The row that the user works in stays where it is, and Add stays under the pointer. */
+/** The row that the user works in stays where it is, and Add moves only to show the new row. */
 import { expect, type Locator, type Page } from '@playwright/test'
 import { someOf } from '../../codec/testdata/runs.ts'
 import { encodeFrame, hexEncode } from '#sources'
@@ -82,7 +82,7 @@ for (const [api, path, first, size] of someOf([
   ['Produce', 'body.TopicData[0].PartitionData', 1, WINDOWS[2]!],
   ['CreateTopics', 'body.Topics', 2, WINDOWS[1]!],
 ] as const))
-  test(`at ${size.width}x${size.height} Add of ${path} in ${api} stays, and typing shows the new input`, async ({
+  test(`at ${size.width}x${size.height} Add of ${path} in ${api} shows the new input, and takes a triple click`, async ({
     page,
   }) => {
     await page.setViewportSize(size)
@@ -90,15 +90,15 @@ for (const [api, path, first, size] of someOf([
     const add = row(page, 'request', path).getByRole('button', { name: /^Add/ })
     await centre(add)
     const { left, top } = await measure(add)
-    for (let added = 1; added <= 3; added++) {
-      await page.mouse.click(left + 20, top + 12)
-      await expectValue(page, 'request', path, `${first + added} elements`)
-      expect(await measure(add)).toMatchObject({ left, top })
+    await page.mouse.move(left + 20, top + 12)
+    for (let clickCount = 1; clickCount <= 3; clickCount++) {
+      await page.mouse.down({ clickCount })
+      await page.mouse.up({ clickCount })
+      await expectValue(page, 'request', path, `${first + clickCount} elements`)
+      await expect(page.locator('[data-editor]:focus')).toBeInViewport({ ratio: 1 })
     }
-    await expect(page.getByText(/^Added .* further down\. Type to fill it in\.$/).first()).toBeAttached()
     await page.keyboard.type('7')
     await expect(page.locator('[data-editor]:focus')).toHaveValue('7')
-    await expect(page.locator('[data-editor]:focus')).toBeInViewport()
     expect(await page.locator('.message').count()).toBe(0)
   })
 

@@ -241,9 +241,7 @@ export function installProbe(): void {
       const view = element.closest('.tree-part')!.getBoundingClientRect()
       const revealsBelow = y < 0 && focus.bottom - y > Math.min(view.bottom, innerHeight) - MARGIN.bottom
       const revealsAbove = y > 0 && focus.top - y < pinned.view.top + MARGIN.top
-      // Only a form that Add opens may be revealed. It takes no second click.
-      const mayReveal = !element.matches('.row-add') || document.activeElement!.closest('form') !== null
-      const isReveal = mayReveal && (revealsBelow || (revealsAbove && view.top === pinned.view.top))
+      const isReveal = revealsBelow || (revealsAbove && view.top === pinned.view.top)
       // The row has to stay where the reveal has left it, also if its editor shrinks again.
       if (isReveal) probe.pin(pinned.target)
       return { y: isReveal ? 0 : Math.round(y), hasLeftPointer: pointerX < left || pointerX > right }

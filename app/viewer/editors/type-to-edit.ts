@@ -228,14 +228,21 @@ async function applyPasted(document: ByteDocument, edit: Edit): Promise<void> {
  * Call it from a click that opens an editor. The editor appears under the pointer and may scroll its row, so the rest of
  * a double click would hit another row or a button, or select only one word.
  */
-export function ignoreSecondClick(): void {
+export const ignoreSecondClick = (): void =>
+  takeClicks(({ detail, target }) => detail === 2 && !(target instanceof Element && target.closest('[role=switch]')))
+
+/** Call it from a click that can scroll its button away. The rest of a double or triple click calls `repeat`. */
+export const takeRepeatedClicks = (repeat: () => void): void => takeClicks(({ detail }) => detail > 1, repeat)
+
+/** Keeps the mouse's events from the page, until the first that is not `isTaken`. */
+function takeClicks(isTaken: (event: MouseEvent) => boolean, onClick?: () => void): void {
   const listening = new AbortController()
-  const ignore = (event: MouseEvent): void => {
-    const isForSwitch = event.target instanceof Element && event.target.closest('[role=switch]') !== null
-    if (event.detail !== 2 || isForSwitch) return listening.abort()
+  const take = (event: MouseEvent): void => {
+    if (!isTaken(event)) return listening.abort()
     event.preventDefault()
     event.stopPropagation()
+    if (event.type === 'click') onClick?.()
   }
   for (const type of ['mousedown', 'click', 'dblclick'] as const)
-    addEventListener(type, ignore, { capture: true, signal: listening.signal })
+    addEventListener(type, take, { capture: true, signal: listening.signal })
 }

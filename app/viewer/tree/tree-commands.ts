@@ -1,6 +1,6 @@
 /** What can be done in a tree, by key, by button or from an editor: selecting, opening, and the edits of elements. */
 import { createContext, useContext, type MouseEvent, type SyntheticEvent } from 'react'
-import { type Edit, elementName, type Filling, type Value } from '../../../codec/index.ts'
+import { type Edit, type Filling, type Value } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
@@ -17,7 +17,6 @@ import { holdsScalars } from './compact-rules.ts'
 import { withOpen, type Expansion } from './expansion.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { listOf, severalOf } from './growth.ts'
-import { isSelectionBelowView, ScrollHold } from './scroll-hold.ts'
 
 /** The row's menu, or the form that adds a tagged field or several elements. */
 export interface RowPopup {
@@ -76,8 +75,6 @@ export class TreeCommands implements EditorHost {
 
   #view: TreeView | null = null
 
-  readonly scrollHold = new ScrollHold()
-
   /** Sets the ids of rows apart from those of other trees. */
   readonly id: string
 
@@ -96,14 +93,6 @@ export class TreeCommands implements EditorHost {
   getView(): TreeView {
     if (this.#view === null) throw new Error('A tree takes commands once it is drawn')
     return this.#view
-  }
-
-  /** Keeps Add under the mouse, also if the new element is out of view. Typing then shows its input. */
-  holdStill(): void {
-    this.scrollHold.begin(() => {
-      const { element, active, scrollTo } = this.getView()
-      if (element?.contains(document.activeElement)) scrollTo(active)
-    })
   }
 
   /** Makes an entry the active one and, if it has bytes, selects it. */
@@ -249,12 +238,8 @@ export class TreeCommands implements EditorHost {
       this.getView().changeExpansion((expansion) => withOpen(expansion, [path], true))
     this.select(selected)
     requestAnimationFrame(() => {
-      const { flat, element, scrollTo } = this.getView()
+      const { flat, scrollTo } = this.getView()
       const entry = flat.find(path)
-      if (this.scrollHold.isOn && entry >= 0 && element && isSelectionBelowView(element)) {
-        const hint = element.querySelector('[data-editor]:focus') ? ' Type to fill it in.' : ''
-        this.scrollHold.say(`Added ${elementName(flat.layoutOf(entry), flat.row(entry))} further down.${hint}`)
-      }
       let last = entry
       while (isNew && entry >= 0 && last + 1 < flat.length && flat.level(last + 1) > flat.level(entry)) last++
       for (const one of new Set([last, entry])) scrollTo(one)
