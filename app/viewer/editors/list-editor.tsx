@@ -3,7 +3,7 @@ import type { NodeShape, Value, ValueCode } from '../../../codec/index.ts'
 import { layoutWith, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { DraftField } from './draft-field.tsx'
 import { formatElements, formatList } from './list-text.ts'
-import { parseText, type Parsed } from './parse-text.ts'
+import { isFloating, parseText, type Parsed } from './parse-text.ts'
 import { useDraft } from './use-draft.ts'
 
 interface ListEditorProps {
@@ -23,6 +23,7 @@ export function parseList(code: ValueCode, text: string): Parsed {
     .replace(/,$/, '')
   if (inner === '') return { value: [] }
   if (code === 'string' && inner.includes('"')) return parseStrings(inner)
+  if (code !== 'string' && mayBeOneNumber(code, text)) return { message: AMBIGUOUS }
   const values: Value[] = []
   for (const item of inner.split(code === 'string' ? ',' : /\s*,\s*|\s+/)) {
     const parsed = parseText(code, item.trim())
@@ -31,6 +32,13 @@ export function parseList(code: ValueCode, text: string): Parsed {
   }
   return { value: values }
 }
+
+/** A separator of thousands: `1,000`, `12,345,678`, `1 000`. Brackets say that `[101,102]` is a list. */
+const THOUSANDS = /\d[ ,]+0\d\d\b|(?:^|\s)[-+\u2212]?\d{1,3}(?:,\d{3})+(?![^\s,]|,\d)/
+const AMBIGUOUS = 'write one number as 1000, and several as 1, 2'
+
+const mayBeOneNumber = (code: ValueCode, text: string): boolean =>
+  !text.includes('[') && (THOUSANDS.test(text) || (isFloating(code) && /\d,\d/.test(text)))
 
 function parseStrings(text: string): Parsed {
   const refusal = { message: 'strings in quotes are needed: "a", "b"' }

@@ -25,10 +25,15 @@ const RANGES: Partial<Record<ValueCode, readonly [name: string, lowest: bigint, 
 /** The types whose values are bigint. */
 const BIGINT_CODES = new Set<ValueCode>(['int64', 'varlong', 'uvarlong', 'signedVarlong', 'fixed64', 'sfixed64'])
 
+export const isFloating = (code: ValueCode): boolean => code === 'float' || code === 'double' || code === 'float64'
+
+export const isNumeric = (code: ValueCode): boolean => code in RANGES || isFloating(code)
+
 /** Parses `text` for a row of type `code`. Integers may be hex with 0x; those of 64 bits are bigint. */
 export function parseText(code: ValueCode, text: string): Parsed {
   const range = RANGES[code]
   if (range !== undefined) return parseInteger(range, text, BIGINT_CODES.has(code))
+  if (isFloating(code)) return parseFloating(code, text)
   switch (code) {
     case 'bool':
       return /^(true|1)$/i.test(text)
@@ -36,10 +41,6 @@ export function parseText(code: ValueCode, text: string): Parsed {
         : /^(false|0)$/i.test(text)
           ? { value: false }
           : { message: 'true or false' }
-    case 'float':
-    case 'double':
-    case 'float64':
-      return parseFloating(code, text)
     case 'uuid':
       return parseUuid(text)
     default:
