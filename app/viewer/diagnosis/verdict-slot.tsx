@@ -25,6 +25,20 @@ function withSubject(name: string, title: string): [lead: string, title: string]
   return [sentence === title ? `${name}: ` : '', sentence]
 }
 
+/** A sentence up to an error's name, that name with its alternative, and the rest. */
+const AROUND_ERROR = /^(.*? )([A-Z]+(?:_[A-Z]+)+(?: or [A-Z_]+)?)(.*)$/
+
+/** One line, which loses its end and then the words before the error's name, if room is short. */
+function NamedError({ parts: [, before, name, after] }: { readonly parts: RegExpExecArray }) {
+  return (
+    <span className="verdict-error">
+      <span>{` ${before}`}</span>
+      <span translate="no">{name}</span>
+      <span>{after}</span>
+    </span>
+  )
+}
+
 interface VerdictSlotProps {
   readonly frame: JudgedFrame
   /** Whether a problem has to name its frame, because two are shown. */
@@ -43,6 +57,7 @@ export function VerdictSlot({ frame, namesFrame, mismatched }: VerdictSlotProps)
   const warning = mismatched === frame ? frame.firstWarning : undefined
   const isNamed = namesFrame && !verdict.namesSide && (!isOk || verdict.isCalm)
   const [lead, title] = isNamed ? withSubject(frame.name, verdict.title) : ['', verdict.title]
+  const reaction = AROUND_ERROR.exec(note ?? '')
   const onFix = (): void => {
     if (fix) applyFix(frame, fix)
     // The button is about to unmount, which would lose the focus.
@@ -53,7 +68,6 @@ export function VerdictSlot({ frame, namesFrame, mismatched }: VerdictSlotProps)
     <div className="verdict" role="group" aria-label="Verdict" aria-busy={isPending} data-level={level}>
       <Icon name={verdict.isCalm ? 'info' : level} />
       <p ref={sentence} role="status" tabIndex={-1} title={verdict.mistakes ? note : (verdict.fault?.text ?? note)}>
-        <Phrase>{lead}</Phrase>
         {warning ? (
           <button
             type="button"
@@ -61,12 +75,16 @@ export function VerdictSlot({ frame, namesFrame, mismatched }: VerdictSlotProps)
             title={warning.rule}
             onClick={() => selectionStore.getState().select(frame.shown.document.id, warning.path, 'inspector')}
           >
+            <Phrase>{lead}</Phrase>
             <b>{warning.title}</b>
           </button>
         ) : (
           <>
-            <b>{title}</b>
-            <Phrase> {note}</Phrase>
+            <span>
+              <Phrase>{lead}</Phrase>
+              <b>{title}</b>
+            </span>
+            {reaction ? <NamedError parts={reaction} /> : <Phrase> {note}</Phrase>}
           </>
         )}
       </p>
