@@ -37,6 +37,13 @@ test('a list typed into an element takes its place, as one undo step', async ({ 
   await expect(input(page)).toHaveAttribute('aria-invalid', 'true')
   await page.keyboard.press('Escape')
 
+  // More than an array shows by itself.
+  await typeInto(page, `${BROKERS}[0]`, '1, 2, 3, 4, 5, 6, 7, 8, 9')
+  await expectValue(page, 'request', BROKERS, '9 elements')
+  await expect(input(page)).toHaveValue('1, 2, 3, 4, 5, 6, 7, 8, 9')
+  await page.keyboard.press('Escape')
+  await expect.poll(() => hex(page, 'request')).toBe(start)
+
   const many = Array.from({ length: 500 }, (_, i) => i).join(', ')
   await typeInto(page, `${BROKERS}[0]`, '0')
   await input(page).fill(many)

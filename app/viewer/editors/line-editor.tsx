@@ -20,12 +20,12 @@ import { BitSwitches } from './bit-switches.tsx'
 import { Choice, openChoices } from './choice.tsx'
 import { useCompletions } from './completions.tsx'
 import { DraftField } from './draft-field.tsx'
-import { splitElementPath } from './edit-commands.ts'
 import { useEditorHost } from './editor-host.ts'
 import { parseList } from './list-editor.tsx'
 import { matchNames, useNamedValues } from './named-values.ts'
-import { isNumeric, type Parsed, parseText } from './parse-text.ts'
+import { type Parsed, parseText } from './parse-text.ts'
 import { PartSteps } from './part-steps.tsx'
+import { firstOf, isTypedList, spreadList } from './typed-list.ts'
 import { findTimeScale, looksLikeDate, parseTime } from './typed-time.ts'
 import { useDraft } from './use-draft.ts'
 import { usePart } from './use-part.ts'
@@ -92,12 +92,6 @@ function parseNamed({ code, names }: NodeShape, choices: readonly MeaningChoice[
   return named && (isSymbol || parsed.message !== undefined) ? { value: named.value } : parsed
 }
 
-/** A number, and a separator or more after it. */
-const SEVERAL_NUMBERS = /^\W*\d[\w.]*(?:\s*[,\]]|\s+\S)/
-
-/** The value of the edited element, which is the first one of a typed list. */
-const firstOf = (typed: Value): Value => (Array.isArray(typed) ? (typed[0] as Value) : typed)
-
 /** The cluster's topics, for a field that names one. */
 function topicChoices(
   topics: Cluster['topics'] | undefined,
@@ -129,17 +123,12 @@ export function LineEditor({ shape, path, label, value, isNull = false, isMasked
     const scale = ready && looksLikeDate(typed) ? findTimeScale(layout, row) : undefined
     return scale && parseTime(code, scale, typed)
   }
-  const element = role === 'element' && isNumeric(code) ? splitElementPath(path) : null
-  const isList = (typed: string): boolean => element !== null && SEVERAL_NUMBERS.test(typed)
+  const isList = (typed: string): boolean => isTypedList(layout, row, typed)
   const parseNumbers = (typed: string): Parsed =>
     readDate(typed) ?? (isList(typed) ? parseList(code, typed) : parseNamed(shape, choices, typed))
   const typeNumbers = (typed: Value): Promise<void> => {
-    const values = Array.isArray(typed) ? (typed.slice(1) as Value[]) : []
-    const also =
-      element && values.length > 0
-        ? [{ op: 'insert', path: element.list, index: element.index + 1, values } as const]
-        : undefined
-    return document.type(path, firstOf(typed), ready && leadsContent(layout, row), also)
+    const { value: own, also } = spreadList(layout, row, typed)
+    return document.type(path, own, ready && leadsContent(layout, row), also)
   }
   const part = usePart(asText(value), (whole) => document.type(path, whole), isMasked)
   const draft = useDraft({

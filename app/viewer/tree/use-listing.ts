@@ -127,6 +127,14 @@ export function useListing(isCompact: boolean, element: RefObject<HTMLElement | 
     }
   }
 
+  // A typed list makes its array grow, which would fold it around the input.
+  const isTyping = useDocument(document, (state) => state.isTyping)
+  const isTypedElement = isTyping && found !== undefined && found.layout.shape(found.row).role === 'element'
+  if (isTypedElement && flat.entryOf(found.row, found.host) < 0) {
+    const unfolded = withOpen(expansion, ancestorKeys(found.layout, found.row, isCompact), true)
+    if (unfolded !== expansion) setExpansion(unfolded)
+  }
+
   const selected = useMemo(() => {
     const entry = isPointed ? flat.entryOfKey(pointed) : -1
     return entry < 0 && found ? flat.nearest(found) : entry

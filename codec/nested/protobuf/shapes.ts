@@ -1,4 +1,5 @@
 /** The shapes of Protocol Buffers rows: tags, lengths, and values of every kind with their encoders. */
+import { concat } from '../../bytes/byte-arrays.ts'
 import { EncodeError } from '../../bytes/encode-error.ts'
 import { describe, encodeScalar } from '../../bytes/scalars.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
@@ -68,7 +69,11 @@ const valueRow = (region: Region, kind: ScalarKind, name: string, role: 'field' 
   role,
   code: KINDS[kind],
   words: 'protobuf.value',
-  encode: (value) => encodeKind(kind, value),
+  // Packed numbers follow each other, so several can take the place of one.
+  encode: (value) =>
+    role === 'element' && Array.isArray(value)
+      ? concat(value.map((one: Value) => encodeKind(kind, one)))
+      : encodeKind(kind, value),
 })
 
 /** Encodes one value, without its tag and length. Throws EncodeError. */
