@@ -210,7 +210,9 @@ export function formatViolationFix({ fix, moreFixes = [] }: Violation): string |
   if (!other) return `${action}.`
   const nameStart = path.lastIndexOf('.') + 1
   const isSibling = moreFixes.length === 1 && other.path.startsWith(path.slice(0, nameStart))
-  return `${action}, and likewise ${isSibling ? other.path.slice(nameStart) : formatQuantity(moreFixes.length, 'more field')}.`
+  const others = isSibling ? other.path.slice(nameStart) : formatQuantity(moreFixes.length, 'more field')
+  const isSameValue = isList || moreFixes.every((one) => one.value === value)
+  return isSameValue ? `${action}, and likewise ${others}.` : `${action}, and correct ${others} too.`
 }
 
 /** The offset and path, the rule, the broker's reaction and the fix. */

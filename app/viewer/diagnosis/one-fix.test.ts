@@ -34,3 +34,11 @@ for (const [count, replicationFactor, remedy] of [
     document.undo()
     expect(getHex()).toBe(hexEncode(bytes))
   })
+
+it('does not say that fields get the same value, if they do not', () => {
+  const message = { side: 'request', apiKey: API.ApiVersions, version: 3 } as const
+  const bytes = encodeFrame({ ...message, body: { clientSoftwareName: 'my client', clientSoftwareVersion: '1 b' } })
+  const { store } = createByteDocument({ id: 'request', bytes, spec: { format: 'size+header+body', ...message } })
+  const { fault } = judge(store.getState(), { diagnosis: null })
+  expect(fault?.remedy).toBe('Set it to "my-client", and correct ClientSoftwareVersion too.')
+})

@@ -57,12 +57,18 @@ it('says that brokers misread a request whose header lacks its tag buffer', asyn
   )
 })
 
-it.each([1, 3, 200])('prints the request after the fix of a rule that %i topics break', async (length) => {
+it.each([
+  [1, ''],
+  [3, ', and likewise 2 more fields'],
+  [200, ', and likewise 199 more fields'],
+])('prints the request after the fix of a rule that %i topics break', async (length, more) => {
   const request = (assignments: [] | null): string => {
     const topics = Array.from({ length }, (_, i) => ({ name: `t${i}`, count: 3, assignments }))
     const body = { topics, timeoutMs: 30_000 }
     return hexEncode(encodeFrame({ side: 'request', apiKey: 37, version: 1, header: { correlationId: 1 }, body }))
   }
-  expect((await runWith(['decode'], request([]))).out).toContain(`Set it to null.\nAfter the fix: ${request(null)}\n`)
+  expect((await runWith(['decode'], request([]))).out).toContain(
+    `Set it to null${more}.\nAfter the fix: ${request(null)}\n`,
+  )
   expect((await runWith(['decode'], request(null))).out).not.toContain('After the fix')
 })
