@@ -33,6 +33,10 @@ export function PartitionDialog({ topics, layout, row, onClose }: PartitionDialo
   const isValid = count !== undefined
   const isReal = isValid && (typed ?? known) !== undefined
   const results = partitionKey(key, count ?? 1)
+  const isComparable = isReal && actual !== undefined
+  const isHashed = results.some(({ partition }) => partition === actual)
+  // Chance gives any partition that the topic has.
+  const byChance = isComparable && actual < count ? results.find(({ partition }) => partition === undefined) : undefined
   return (
     <Dialog title="Why this partition?" onClose={onClose}>
       <div className="partitions">
@@ -64,7 +68,8 @@ export function PartitionDialog({ topics, layout, row, onClose }: PartitionDialo
           </span>
         </label>
         <KeyPartitions results={results} hasCount={isValid} actual={isReal ? actual : undefined} />
-        {isReal && actual !== undefined && results.every(({ partition }) => partition !== actual) && (
+        {byChance && <p>{`${byChance.client} places this key at random, so any partition fits it.`}</p>}
+        {isComparable && !isHashed && !byChance && (
           <p>
             No client’s default gives this partition. The producer probably chose the partition itself or used a custom
             partitioner, or the topic had another partition count at the time.
