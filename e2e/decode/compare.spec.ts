@@ -1,6 +1,6 @@
 /** Comparing two frames, two versions and two clients. */
 import { expect, type Page } from '@playwright/test'
-import { encodeFrame, hexEncode } from '#sources'
+import { encodeFragment, encodeFrame, hexEncode, ordersMetadata } from '#sources'
 import { severeFindings } from '../support/axe.ts'
 import { test } from '../support/shared-tab.ts'
 import { more, openApi, type } from '../support/editor.ts'
@@ -127,4 +127,51 @@ test('the editors are those of the tree: for an unknown SASL token, and with Dow
     'data-path',
     /^body\.(?:Topics\[0\]\._tags|AllowAuto)/,
   )
+})
+
+/** Differences in six fields, with one of them selected. */
+function linkToManyDifferences(): string {
+  const changes = Array.from({ length: 12 }, () => ({
+    leaderId: 2,
+    leaderEpoch: 4,
+    errorCode: 5,
+    isrNodes: [1, 2],
+    replicaNodes: [1, 2, 3, 7],
+    offlineReplicas: [2],
+  }))
+  const fragment = encodeFragment({
+    request: ordersMetadata(changes.map(() => ({}))),
+    response: ordersMetadata(changes),
+  })
+  const spec = 'size%2Bheader%2Bbody~response~3~12'
+  return `compare/?a=${spec}&b=${spec}&at=body.Topics[0].Partitions[9].LeaderId#${fragment}`
+}
+
+for (const viewport of [
+  { width: 390, height: 844 },
+  { width: 1280, height: 585 },
+]) {
+  test(`a link's selected field is in view at ${viewport.width} x ${viewport.height}`, async ({ page }) => {
+    await page.setViewportSize(viewport)
+    await page.goto(linkToManyDifferences())
+    await expect(page.locator('.aligned-side.is-selected')).toBeInViewport({ ratio: 0.99 })
+  })
+}
+
+test('the counts by field are shown whole, with an ellipsis for the rest, which Tab reaches', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 800 })
+  await page.goto(linkToManyDifferences())
+  const counts = page.getByRole('group', { name: 'Differences by field' }).getByRole('button')
+  await expect(counts.last()).toHaveCSS('opacity', '0')
+  for (const shown of await page.locator('.compare-fields > :not([data-after]) button').all())
+    await expect(shown).toBeInViewport({ ratio: 0.99 })
+  const firstHidden = page.locator('.compare-fields > [data-after]').first()
+  expect(await firstHidden.evaluate((count) => getComputedStyle(count, '::before').content)).toBe('"…"')
+  await counts.first().focus()
+  for (const count of await counts.all()) {
+    await expect(count).toBeFocused()
+    await expect(count).toHaveCSS('opacity', '1')
+    await expect(count).toBeInViewport({ ratio: 0.99 })
+    await page.keyboard.press('Tab')
+  }
 })

@@ -1,5 +1,6 @@
 /** What specs import from the product, as `#sources`. bundle-sources.mjs makes one file of it. */
 export * from '../../codec/index.ts'
+export { encodeFragment } from '../../app/document/link-fragment.ts'
 export { BATCH_PARTS } from '../../app/pages/exercises/batch.ts'
 export { EXERCISES } from '../../app/pages/exercises/exercises.ts'
 export { STAGES, sentBytes } from '../../app/pages/exercises/stages.ts'

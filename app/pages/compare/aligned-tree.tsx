@@ -16,8 +16,9 @@ import {
   type Pair,
 } from '../../../codec/index.ts'
 import { shownSecrets } from '../../document/secret-content.ts'
-import { endHover, selectionStore } from '../../document/selection.ts'
+import { endHover, selectionStore, useSelection } from '../../document/selection.ts'
 import { ShownBytesProvider, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
+import { currentEntry } from '../../routing/browser-history.ts'
 import { Twist } from '../../ui/icons.tsx'
 import { useView } from '../../ui/view-store.ts'
 import { setNull } from '../../viewer/editors/edit-commands.ts'
@@ -88,6 +89,12 @@ export function AlignedTree(props: AlignedTreeProps) {
     else list.scrollToIndex(active, { align: 'nearest' })
   }, [active])
   useEffect(() => reveal(), [reveal])
+  // In a narrow or low window the page scrolls as a whole, and the list begins out of sight.
+  const isLinked = useSelection((state) => state.selected?.from === 'link') && active >= 0
+  useEffect(() => {
+    const isScrollRestored = (currentEntry()?.scrollY ?? 0) > 0
+    if (isLinked && !isScrollRestored) element.current?.scrollIntoView({ block: 'nearest' })
+  }, [isLinked])
   // Scroll to the first difference, because the ancestors of one in a record would fill a laptop's screen.
   const first = active < 0 ? pairs.findIndex(isRealDifference) : -1
   useEffect(() => {
