@@ -33,6 +33,10 @@ export interface HistoryEntry {
     | undefined
   /** The names of the topic ids in the frames of the editor or of Compare. */
   readonly topicNames?: StoredTopicNames
+  /** Whether the page was opened from the search, and the user has taken no step in it. */
+  readonly isLookUp?: boolean
+  /** What is typed into the page's calculators, by their first parameter. */
+  readonly calculators?: Readonly<Record<string, Readonly<Partial<Record<string, string>>>>>
   /** The filter of the table of pasted records. */
   readonly recordFilter?: string
   /** The open record of the exchange or batch that the URL names. */

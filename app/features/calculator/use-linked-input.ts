@@ -4,9 +4,11 @@
  *   #1.VARINT=150&UUID.hex=00+01      #1.key=alice&partitions=12
  *
  * The version comes first, and then a parameter for each box. The calculator that was used last leads, and a link opens there.
+ * A link to a heading replaces the fragment, so the history entry has the input too.
  */
-import { useState } from 'react'
-import { currentUrl, replaceUrl } from '../../routing/browser-history.ts'
+import { useEffect, useState } from 'react'
+import { currentEntry, currentUrl, replaceUrl } from '../../routing/browser-history.ts'
+import { replaceEntry, useVisit, type Visit } from '../../routing/router.ts'
 import { warn } from '../../ui/messages.ts'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 
@@ -39,12 +41,34 @@ export function linkToInput(input: CalculatorInput): string {
 /** Whether the URL opens at the calculator that has these parameters. */
 export const leadsLink = (names: readonly string[]): boolean => names.includes(readParameters()[0]?.[0] ?? '')
 
+/** What each calculator showed last, by its first parameter. */
+const lastShown = new Map<string, { readonly visit: number; readonly path: string; readonly input: CalculatorInput }>()
+
+/** From the URL, or else from the history entry, or from the visit that a link to a place in the same page has ended. */
+function findInput(names: readonly string[], visit: Visit): CalculatorInput {
+  const linked = readParameters().filter(([name]) => names.includes(name))
+  if (linked.length > 0) return Object.fromEntries(linked)
+  if (visit.isReturn) return currentEntry()?.calculators?.[names[0]!] ?? {}
+  const last = lastShown.get(names[0]!)
+  const { pathname, hash } = currentUrl()
+  const isSamePage = last?.visit === visit.id - 1 && last.path === pathname && hash !== ''
+  return isSamePage ? last.input : {}
+}
+
 /** The input of the calculator whose parameters are `names`, and a setter that replaces all of it. */
 export function useLinkedInput(names: readonly string[]): readonly [CalculatorInput, (input: CalculatorInput) => void] {
-  // Back and Forward begin a new visit, which reads the URL again.
-  const [input, setInput] = useState<CalculatorInput>(() =>
-    Object.fromEntries(readParameters().filter(([name]) => names.includes(name))),
-  )
+  // Back, Forward and a link to a heading begin a new visit, which looks for the input again.
+  const visit = useVisit()
+  const [input, setInput] = useState(() => findInput(names, visit))
+  const id = names[0]!
+  useEffect(() => {
+    lastShown.set(id, { visit: visit.id, path: currentUrl().pathname, input })
+    const stored = currentEntry()?.calculators
+    const kept = linkToInput(input) === '' ? {} : input
+    const isInUrl = readParameters().some(([name]) => name in input)
+    const isNeeded = stored?.[id] !== undefined || (!isInUrl && kept === input)
+    if (isNeeded) replaceEntry(visit, { calculators: { ...stored, [id]: kept } })
+  }, [id, input, visit])
   const change = (next: CalculatorInput): void => {
     setInput(next)
     const others = readParameters().filter(([name]) => !names.includes(name))
