@@ -5,6 +5,7 @@ import { type Unit, unitAfter, unitBefore, UNITS } from '../../text/course.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
 import { UnitThumbnail } from '../thumbnail/unit-thumbnail.tsx'
+import { useIsStudying } from './look-up.ts'
 import { markDone, markOpened, type Progress, useProgress } from './progress.ts'
 import './unit-parts.css'
 
@@ -136,10 +137,12 @@ export function UnitEnd({ unit, steps, nextVariant, children }: UnitEndProps) {
   )
 }
 
-/** The ending of a unit that is one long page. The unit is done once this has come into view. */
+/** The ending of a unit that is one long page. The unit is done once this has come into view, or if it was only looked up, by Next. */
 export function PageEnd({ unit }: UnitProps) {
   const element = useRef<HTMLDivElement>(null)
+  const isStudying = useIsStudying()
   useEffect(() => {
+    if (!isStudying) return
     markOpened(unit)
     const end = element.current!
     const finish = (): void => markDone(unit)
@@ -153,10 +156,10 @@ export function PageEnd({ unit }: UnitProps) {
       observer.disconnect()
       end.removeEventListener('click', finish)
     }
-  }, [unit])
+  }, [unit, isStudying])
   return (
     <div ref={element} className="page-end">
-      <UnitEnd unit={unit} steps={<BackAndNext {...linksAround(unit)} />} />
+      <UnitEnd unit={unit} steps={<BackAndNext {...linksAround(unit)} onNext={() => markDone(unit)} />} />
     </div>
   )
 }

@@ -6,6 +6,7 @@ import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { Article, ArticleIndex } from '../../features/article/article.tsx'
 import { Prose } from '../../features/article/prose.tsx'
+import { useIsStudying } from '../../features/course/look-up.ts'
 import { markDone, markOpened, markSolved, useProgress } from '../../features/course/progress.ts'
 import { BackAndNext, linksAround, UnitEnd, UnitPlace } from '../../features/course/unit-parts.tsx'
 import { currentUrl } from '../../routing/browser-history.ts'
@@ -78,7 +79,10 @@ export default function ExercisesPage({ visit }: { readonly visit: Visit }) {
 
 /** Back and Next go through the unit's pages, solved or not, and on to the units around it. */
 function UnitHead({ unit, page }: { readonly unit: Unit; readonly page: string }) {
-  useEffect(() => markOpened(unit), [unit])
+  const isStudying = useIsStudying()
+  useEffect(() => {
+    if (isStudying) markOpened(unit)
+  }, [unit, isStudying])
   const pages = pagesOf(unit)
   const [before, after] = [pages[pages.indexOf(page) - 1], pages[pages.indexOf(page) + 1]]
   return (

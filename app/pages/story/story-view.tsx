@@ -4,6 +4,7 @@
  */
 import { Suspense, useEffect, useMemo, useRef } from 'react'
 import { storyCaptureHref } from '../../features/conversation/samples.ts'
+import { isLookingUp } from '../../features/course/look-up.ts'
 import { markDone, markOpened } from '../../features/course/progress.ts'
 import { linksAround, UnitPlace } from '../../features/course/unit-parts.tsx'
 import { ShowSourceContext } from '../../features/state/state-value.tsx'
@@ -64,7 +65,7 @@ export function StoryView({ story, info, variant, isEmbedded }: StoryViewProps) 
     document.title = pageTitle({ page: 'story', variant: info, step: steps[at - 1]?.title })
   }, [steps, at, info])
   useEffect(() => {
-    if (!isInSite) return
+    if (!isInSite || isLookingUp()) return
     const step = steps[at - 1]
     markOpened(unit, step && { href: `${info.href}#${step.id}`, step: at, steps: steps.length })
     if (at > steps.length) markDone(unit)

@@ -23,7 +23,8 @@ export function useStepping(
     if (index === readIndexFromUrl() || anchors[index] === undefined) return
     // An iframe shares its history with the page around it, whose Back button should leave that page.
     if (isEmbedded) replaceUrl({ hash: anchors[index] })
-    else pushUrl(new URL(`#${anchors[index]}`, currentUrl().href).href, { ...currentEntry(), scrollY: 0 })
+    else
+      pushUrl(new URL(`#${anchors[index]}`, currentUrl().href).href, { ...currentEntry(), scrollY: 0, isLookUp: false })
     setChosen(index)
     onStep(index)
   }

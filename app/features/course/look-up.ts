@@ -1,0 +1,45 @@
+/**
+ * A unit that is opened from the search is only looked up: it changes no progress until the user takes a step in it.
+ * The history entry says so, and so it also holds after a reload, and after Back.
+ */
+import { useEffect, useState } from 'react'
+import { currentEntry, replaceUrl } from '../../routing/browser-history.ts'
+import { rootUrl } from '../../routing/root-url.ts'
+import { navigate } from '../../routing/router.ts'
+
+export function lookUp(href: string): void {
+  navigate(href)
+  replaceUrl({}, { isLookUp: true })
+}
+
+/** Call it in an effect. A link that was opened in a new tab counts too, because it may have been a search result. */
+export function isLookingUp(): boolean {
+  const isNewTab = history.length === 1 && document.referrer.startsWith(rootUrl.href)
+  if (isNewTab && currentEntry()?.isLookUp === undefined) replaceUrl({}, { isLookUp: true })
+  return currentEntry()?.isLookUp === true
+}
+
+/** What the user works with in a long page or an exercise. Scrolling and following links is still looking. */
+const CONTROLS = 'main :is(button, summary, .field)'
+
+/** Whether the user studies the page's unit. It is false in the first render, and while the unit is only looked up. */
+export function useIsStudying(): boolean {
+  const [isStudying, setIsStudying] = useState(false)
+  useEffect(() => {
+    const stop = new AbortController()
+    const start = (): void => {
+      stop.abort()
+      setIsStudying(true)
+    }
+    const onStep = ({ type, target }: Event): void => {
+      if (!(target as Element).closest(type === 'click' ? CONTROLS : 'main')) return
+      replaceUrl({}, { isLookUp: false })
+      start()
+    }
+    for (const type of ['click', 'input'])
+      document.addEventListener(type, onStep, { capture: true, signal: stop.signal })
+    if (!isLookingUp()) start()
+    return () => stop.abort()
+  }, [])
+  return isStudying
+}
