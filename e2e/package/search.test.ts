@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { beforeAll, expect, it } from 'vitest'
 import { searchAll } from '../../app/features/search/search-all.ts'
+import { findBytes } from '../../app/features/search/search-bytes.ts'
 import { loadSearchIndex, type SearchIndex } from '../../app/features/search/search-index.ts'
 import type { SearchMatch } from '../../app/features/search/search-match.ts'
 import { createTextSearch } from '../../app/features/search/search-text.ts'
@@ -9,6 +10,7 @@ import { listStems, readTextIndex } from '../../app/features/search/text-index.t
 import { UNITS } from '../../app/text/course.ts'
 import { listFolder } from '../../cli/process/folders.ts'
 import { queries } from './search-queries.json' with { type: 'json' }
+import { heldOut, tuned } from './search-questions.json' with { type: 'json' }
 import { initialScripts, pagePaths, readPage, SITE } from './site-files.ts'
 
 const nameIndex = (page: string) => /<meta name="search-text" content="([^"]+)"/.exec(readPage(page))?.[1]
@@ -21,25 +23,30 @@ let names: SearchIndex
 let index: SearchIndex
 beforeAll(async () => {
   names = await loadSearchIndex()
-  index = { ...names, text }
+  index = { ...names, text, findBytes }
 })
 
 const listHrefs = (query: string) => searchAll(query, index).map(({ href }) => href)
 
-function isAt({ kind, href }: SearchMatch, place: string) {
+function isAt({ kind, name, href }: SearchMatch, place: string) {
+  if (place.startsWith('name:')) return place === `name:${name}`
   if (place.startsWith('says:')) return kind === 'message'
   const [page = '', field] = place.split(/\*?\/?@/)
   if (field !== undefined) return href.startsWith(page) && (/at=([^&]*)/.exec(href)?.[1] ?? '').endsWith(field)
   return place.includes('#') || place === 'learn/' ? href === place.replace(/#$/, '') : href.startsWith(place)
 }
 
-it('puts the answer first for 70 % of the queries, and among the first three for 80 %', () => {
-  const ranks = Object.entries(queries).map(([query, places]) => {
+it.each([
+  ['queries', queries, 0.7, 0.8],
+  ['questions that the ranking was tuned on', tuned, 0.7, 0.9],
+  ['held-out questions', heldOut, 0.7, 0.9],
+])('puts the answer to most %s first, and to more among the first three', (_, set, firstShare, topShare) => {
+  const ranks = Object.entries<string[]>(set).map(([query, places]) => {
     return { query, rank: searchAll(query, index).findIndex((match) => places.some((place) => isAt(match, place))) }
   })
   for (const [count, share] of [
-    [1, 0.7],
-    [3, 0.8],
+    [1, firstShare],
+    [3, topShare],
   ] as const) {
     const missed = ranks.filter(({ rank }) => rank < 0 || rank >= count).map(({ query }) => query)
     console.log(`Among the first ${count}: ${ranks.length - missed.length} of ${ranks.length}`)
@@ -70,6 +77,10 @@ it.each([
   ['share groups', 'learn/share-group/'],
   ['tcpdump command', 'manual/get-the-bytes/'],
   ['api key 18', 'api/ApiVersions/'],
+  ['error 27?', 'reference/errors/#REBALANCE_IN_PROGRESS'],
+  ['what is api key 18', 'api/ApiVersions/'],
+  ['what does MaxWaitMs mean', 'api/*@MaxWaitMs'],
+  ['which offset does a new consumer start from?', 'learn/lag/'],
   ['what is snapshot_id for?', 'api/*@SnapshotId'],
 ])('finds for %s first: %s', (query, place) => {
   const first = searchAll(query, index)[0]!

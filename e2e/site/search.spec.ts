@@ -1,4 +1,6 @@
 import { expect, type Route } from '@playwright/test'
+import { encodeFrame, utf8Encode } from '#sources'
+import { pressPaste } from '../support/paste.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
 import { openApi, row } from '../support/editor.ts'
 
@@ -123,4 +125,23 @@ freshTest('without the index, the search says so and Enter takes a name; later i
   await page.locator('#search').click()
   await page.keyboard.type('xerial')
   await expect(page.getByRole('option').first()).toContainText('Snappy')
+})
+
+test('a pasted source file is decoded with its lines, and its password reaches no URL', async ({ page }) => {
+  const token = utf8Encode('\0alice\0hunter2-secret')
+  const bytes = encodeFrame({ side: 'request', apiKey: 36, version: 1, body: { authBytes: token } })
+  const lines = Array.from(bytes, (byte) => `  ${byte}, // AuthBytes`)
+  await openApi(page, 'OffsetDelete')
+  await page.keyboard.press('/')
+  await expect(page.getByRole('option').first()).toContainText('Produce')
+  await pressPaste(page, `[]byte{\n${lines.join('\n')}\n}`)
+  await expect(page.getByRole('option').first()).toContainText(`Decode ${bytes.length} bytes`)
+  await expect(page.getByRole('option').first()).not.toHaveAttribute('href')
+  const urls: string[] = []
+  const note = (): void => void urls.push(page.url())
+  page.on('framenavigated', note)
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('grid', { name: /SaslAuthenticate v1 request/ })).toBeVisible()
+  page.off('framenavigated', note)
+  expect(urls.filter((url) => !url.endsWith('/OffsetDelete/') && !url.endsWith('/decode/'))).toEqual([])
 })

@@ -6,8 +6,8 @@ import { Icon } from '../../ui/icons.tsx'
 import { bufferKeys } from '../../ui/input-buffer.ts'
 import { isPlainClick } from '../../ui/keys.ts'
 import { Phrase } from '../../ui/phrase.tsx'
-import { navigate } from '../../routing/router.ts'
 import { translateMode } from '../../text/translate-mode.ts'
+import { lookUp } from '../course/look-up.ts'
 import { acceptInput } from '../paste/accept-input.ts'
 import { openPaste } from '../paste/active-paste.ts'
 import { searchAll } from './search-all.ts'
@@ -29,13 +29,22 @@ const STATUS_NOTES: Readonly<Record<Exclude<LoadedIndex['status'], 'complete'>, 
   'without-text': 'The site’s text could not be loaded, so only names were searched.',
 }
 
+/** A literal can have a name in it, which leads until the readers of bytes have loaded. */
+const mayHoldBytes = (text: string): boolean => (text.match(/\d+/g)?.length ?? 0) >= 4
+
+const withoutSpace = (text: string): string => text.replace(/\s+/g, '')
+
 /** Focuses its input on mount, because it replaces the plain input that had the focus. */
 export default function SearchCombobox({ id, hint, startText }: SearchComboboxProps) {
   const [text, setText] = useState(startText)
   const isTyped = text.trim() !== ''
   const { index, status } = useSearchIndex(isTyped)
-  const matches = useMemo(() => searchAll(text, index), [text, index])
-  const isLedByName = matches[0]?.isBeforeText === true
+  // The field joins the lines of what is pasted, but a dump or a source file needs them.
+  const [pasted, setPasted] = useState('')
+  const query = pasted.includes('\n') && withoutSpace(pasted) === withoutSpace(text) ? pasted : text
+  const matches = useMemo(() => searchAll(query, index), [query, index])
+  const awaitsReaders = !index?.findBytes && status === 'loading' && mayHoldBytes(text)
+  const isLedByName = matches[0]?.isBeforeText === true && !awaitsReaders
   const mayChange = status === 'loading' && !isLedByName
   const field = (): HTMLInputElement | null => document.querySelector(`input#${id}`)
   const combobox = useCombobox<SearchMatch>({
@@ -60,8 +69,8 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
       if (!selectedItem) return
       setText('')
       field()?.blur()
-      if (selectedItem.kind === 'message') void acceptInput(text, openPaste)
-      else navigate(selectedItem.href)
+      if (selectedItem.input === undefined) lookUp(selectedItem.href)
+      else void acceptInput(selectedItem.input, openPaste)
     },
   })
   const needsHighlight = combobox.isOpen && matches.length > 0 && combobox.highlightedIndex < 0
@@ -80,6 +89,7 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
     'aria-label': hint,
     // `onInputValueChange` would be too late: the next letter may have been typed by then.
     onChange: (event) => setText(event.currentTarget.value),
+    onPaste: (event) => setPasted(event.clipboardData.getData('text/plain')),
     onFocus: () => combobox.openMenu(),
     onKeyDown: (event) => {
       // A match that the user has moved to is their choice.
@@ -155,9 +165,9 @@ interface ItemProps {
   readonly option: { readonly onClick?: ((event: MouseEvent) => void) | undefined }
 }
 
-function Item({ match: { kind, number, name, letters, about, href, excerpt }, heading, isActive, option }: ItemProps) {
-  // A message is handed to its page, and is in no URL.
-  const isLink = kind !== 'message'
+function Item({ match, heading, isActive, option }: ItemProps) {
+  const { kind, number, name, letters, about, href, input, excerpt } = match
+  const isLink = input === undefined
   const onClick = (event: MouseEvent): void => {
     if (isLink && !isPlainClick(event)) return
     event.preventDefault()

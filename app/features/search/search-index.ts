@@ -15,6 +15,7 @@ import {
   type Descriptions,
 } from '../../../codec/index.ts'
 import { defaultVersion } from '../../routing/route-of.ts'
+import type { Ranked } from './search-match.ts'
 import type { TextSearch } from './search-text.ts'
 
 /** One field of one message. */
@@ -35,7 +36,8 @@ export interface SearchIndex {
   readonly descriptions: Descriptions
   /** Only the search box needs it. */
   readonly explainText?: Awaited<ReturnType<typeof loadExplainer>>['explainText']
-  /** It loads last, and names are found without it. */
+  /** These two load last, and names are found without them. */
+  readonly findBytes?: ((typed: string) => Ranked[]) | undefined
   readonly text?: TextSearch | undefined
 }
 

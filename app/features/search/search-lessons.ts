@@ -29,15 +29,18 @@ export const LESSONS: readonly Lesson[] = [
 const listStems = (text: string): string[] =>
   (text.toLowerCase().match(/[a-z\d]+/g) ?? []).map((word) => word.replace(/s$/, ''))
 
-/** The longest keyword whose words are all in the question, in any order. */
-export function findKeyword(question: string): string | undefined {
+/**
+ * The lessons with a keyword whose words are all in the question, in any order; the longest keyword first. A story is
+ * listed once, and a keyword of one word counts only if there is none of several.
+ */
+export function findByKeywords(question: string): (SearchMatch & { readonly keyword: string })[] {
   const stems = new Set(listStems(question))
-  return LESSONS.flatMap(({ keywords = [] }) => keywords)
-    .filter((keyword) => listStems(keyword).every((stem) => stems.has(stem)))
-    .sort((a, b) => b.length - a.length)[0]
+  const found = LESSONS.flatMap(({ name, about, href, keywords = [] }) =>
+    keywords
+      .filter((keyword) => listStems(keyword).every((stem) => stems.has(stem)))
+      .map((keyword) => ({ kind: 'lesson', name, about, href, letters: [], keyword }) as const),
+  ).sort((a, b) => b.keyword.length - a.keyword.length)
+  const phrases = found.filter(({ keyword }) => keyword.includes(' '))
+  const byUnit = Map.groupBy(phrases.length > 0 ? phrases : found, ({ about }) => about)
+  return Array.from(byUnit.values(), ([first]) => first!)
 }
-
-export const lessonsWith = (keyword: string): SearchMatch[] =>
-  LESSONS.filter(({ keywords }) => keywords?.includes(keyword)).map(({ name, about, href }) => {
-    return { kind: 'lesson', name, about, href, letters: [] }
-  })

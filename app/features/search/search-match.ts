@@ -10,6 +10,8 @@ export interface SearchMatch {
   /** A short description, shown after the name. */
   readonly about: string
   readonly href: string
+  /** The text that Decode is handed. It can have secrets, so it is in no URL. */
+  readonly input?: string
   /** For a match in the text: the words around it. Every second piece is a word of the query. */
   readonly excerpt?: readonly string[]
   /** Whether it keeps its place, whatever is found in the text. */

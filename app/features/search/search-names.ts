@@ -1,13 +1,5 @@
 /** Finds APIs, fields, error codes, concepts, lessons, pages, settings and KIPs by their names. */
-import {
-  formatQuantity,
-  formatVersions,
-  getApi,
-  hexEncode,
-  listApis,
-  type ApiInfo,
-  parseTypedHex,
-} from '../../../codec/index.ts'
+import { formatVersions, getApi, listApis, type ApiInfo } from '../../../codec/index.ts'
 import { apiReferenceHref, articleHref, REFERENCE } from '../../text/reference/articles.ts'
 import { apiExampleHref, apiHref, PASTE_HREF } from '../../routing/router.ts'
 import { exampleHref, CONCEPTS } from './concepts.ts'
@@ -58,7 +50,7 @@ export function searchNames(typed: string, index: SearchIndex | null): Ranked[][
     rank: api.brokerVersions || rank === 0 ? rank : rank + RETIRED_PENALTY,
   }))
   if (query.trim() === '' || index === null) return [apis]
-  const [errors, printed] = [errorsFor(query, index), messagesFor(query, index)]
+  const [errors, printed] = [errorsFor(query, index), messagesFor(typed, index)]
   return [
     apis,
     [...errors, ...printed.filter(({ kind, name }) => kind === 'error' && errors.every((one) => one.name !== name))],
@@ -68,7 +60,6 @@ export function searchNames(typed: string, index: SearchIndex | null): Ranked[][
     fieldsFor(query, index),
     kipsFor(query, index),
     [...pagesFor(query), ...settingsFor(query), ...referencesFor(query)],
-    bytesFor(query),
   ]
 }
 
@@ -113,7 +104,8 @@ function errorsFor(query: string, { errors }: SearchIndex): Ranked[] {
 function messagesFor(query: string, { explainText }: SearchIndex): Ranked[] {
   const { answers = [] } = explainText?.(query, true) ?? {}
   return answers.map(({ code, name, meaning: about }): Ranked => {
-    if (code === null) return { kind: 'message', name, about, href: PASTE_HREF, letters: [], rank: MESSAGE_RANK }
+    if (code === null)
+      return { kind: 'message', name, about, href: PASTE_HREF, input: query, letters: [], rank: MESSAGE_RANK }
     return { kind: 'error', number: code, name, about, href: `reference/errors/#${name}`, letters: [], rank: 0.5 }
   })
 }
@@ -178,25 +170,6 @@ function referencesFor(query: string): Ranked[] {
   )
   const about = 'Fields by version, errors, settings and grammar.'
   return [{ kind: 'page', name: `${api.name} reference`, about, href, letters: [], rank: whole || word === '' ? 2 : 0 }]
-}
-
-/** Shorter hex is more likely a number or a word. */
-const MIN_PASTED_BYTES = 4
-
-function bytesFor(query: string): Ranked[] {
-  const bytes = parseTypedHex(query)
-  if (!bytes || bytes.length < MIN_PASTED_BYTES) return []
-  const href = `${PASTE_HREF}#hex=${hexEncode(bytes)}`
-  return [
-    {
-      kind: 'bytes',
-      name: `Decode ${formatQuantity(bytes.length, 'byte')}`,
-      about: 'Pasted hex',
-      href,
-      rank: 0,
-      letters: [],
-    },
-  ]
 }
 
 function lessonsFor(query: string): Ranked[] {

@@ -1,6 +1,7 @@
 /** The index of the site's text: its format and its terms, on which the build and the search must agree. */
 import MiniSearch, { type AsPlainObject, type Options } from 'minisearch'
 import { stemmer } from 'stemmer'
+import { UNINDEXED_WORDS } from './stop-words.ts'
 
 /** A part of a page that a URL can name. */
 export interface Section {
@@ -18,12 +19,6 @@ export interface TextIndex {
   readonly sections: readonly Section[]
 }
 
-const STOP_WORDS = new Set(
-  `a about am an and any are as at be been but by can could did do does for from had has have how i if in into is it its
-  kafka me mean my of on or our should so than that the their then there these this to versus vs was we were what when
-  where which why will with would you your`.split(/\s+/),
-)
-
 /** A word, or a name of several words: `keyLength`, `request_api_key`, `linger.ms`. */
 export const NAME = /[\p{L}\d]+(?:[._-][\p{L}\d]+)*/gu
 const WORD_BREAK = /[._-]|(?<=[a-z]{2})(?=[A-Z][a-z])/
@@ -38,7 +33,7 @@ const splitWords = (text: string): string[] =>
   })
 
 export function stemWord(word: string): string | null {
-  if (STOP_WORDS.has(word.toLowerCase())) return null
+  if (UNINDEXED_WORDS.has(word.toLowerCase())) return null
   // The stemmer would join a log's compaction with the compact encodings.
   return /^compact(?:ion|ed)/i.test(word) ? 'compaction' : stemmer(word)
 }

@@ -1,11 +1,11 @@
-/** Loads what the search box searches: the names at once, and the site's text at the first letter, because it is large. */
+/** Loads what the search box searches: the names at once, and the large parts at the first letter. */
 import { useEffect, useMemo, useState } from 'react'
 import { rootUrl } from '../../routing/root-url.ts'
 import { loadCode, LoadFailure, tryToLoad } from '../../ui/load-code.ts'
 import { loadSearchIndex, type SearchIndex } from './search-index.ts'
 import { TEXT_INDEX_META } from './text-index-meta.ts'
 
-type TextPart = Pick<SearchIndex, 'text'> & { readonly hasFailed?: boolean }
+type TextPart = Pick<SearchIndex, 'text'>
 
 let loadingText: Promise<TextPart> | undefined
 
@@ -24,9 +24,11 @@ function loadText(): Promise<TextPart> {
   return loadingText
 }
 
-/** Resolves when the next part has loaded. The text may also have failed. */
+const loadReaders = (): Promise<Pick<SearchIndex, 'findBytes'>> => tryToLoad(() => import('./search-bytes.ts'))
+
+/** Resolves when the next parts have loaded. The large ones may also have failed. */
 export const waitForMore = (index: SearchIndex | null): Promise<unknown> =>
-  index ? Promise.allSettled([loadText()]) : loadSearchIndex()
+  index ? Promise.allSettled([loadText(), loadReaders()]) : loadSearchIndex()
 
 export interface LoadedIndex {
   /** Until it has loaded, only APIs are found. */
@@ -34,38 +36,44 @@ export interface LoadedIndex {
   readonly status: 'loading' | 'complete' | 'without-text'
 }
 
-/** What fails to load is tried again in the background. */
 export function useSearchIndex(isTyped: boolean): LoadedIndex {
-  const [names, setNames] = useState<SearchIndex>()
-  const [part, setPart] = useState<TextPart>()
+  const names = usePart(loadSearchIndex, true).part
+  const text = usePart(loadText, isTyped)
+  const readers = usePart(loadReaders, isTyped)
+  return useMemo(() => {
+    const index = names ? { ...names, text: text.part?.text, findBytes: readers.part?.findBytes } : null
+    const isLoading = !names || !text.isSettled || !readers.isSettled
+    return { index, status: isLoading ? 'loading' : text.part ? 'complete' : 'without-text' }
+  }, [names, text, readers])
+}
+
+interface Loading<T> {
+  readonly part?: T
+  /** Whether it has loaded or failed. */
+  readonly isSettled: boolean
+}
+
+/** What fails to load is tried again in the background. */
+function usePart<T>(load: () => Promise<T>, isWanted: boolean): Loading<T> {
+  const [loading, setLoading] = useState<Loading<T>>({ isSettled: false })
   useEffect(() => {
-    let isUnmounted = false
-    void loadCode(loadSearchIndex).then((loaded) => isUnmounted || setNames(loaded))
-    return () => {
-      isUnmounted = true
-    }
-  }, [])
-  useEffect(() => {
-    if (!isTyped) return
+    if (!isWanted) return
     let isStale = false
-    const show = (loaded: TextPart): void => {
-      if (!isStale) setPart(loaded)
+    const settle = (part?: T): void => {
+      if (!isStale) setLoading({ part, isSettled: true })
     }
     void loadCode(async () => {
       if (isStale) return
       try {
-        show(await loadText())
+        settle(await load())
       } catch (error) {
-        show({ hasFailed: true })
+        settle()
         throw error
       }
     })
     return () => {
       isStale = true
     }
-  }, [isTyped])
-  return useMemo(() => {
-    const index = names ? { ...names, text: part?.text } : null
-    return { index, status: !names || !part ? 'loading' : part.hasFailed ? 'without-text' : 'complete' }
-  }, [names, part])
+  }, [load, isWanted])
+  return loading
 }

@@ -155,6 +155,14 @@ const batching: Variant = {
 export default {
   id: 'batching',
   title: 'Records are batched',
-  keywords: ['batching', 'linger', 'sticky partitioner', 'record too large', 'throughput', 'slow producer'],
+  keywords: [
+    'batching',
+    'linger',
+    'sticky partitioner',
+    'record too large',
+    'throughput',
+    'slow producer',
+    'producer waits',
+  ],
   variants: [batching],
 } satisfies Story

@@ -230,6 +230,7 @@ export default {
   keywords: [
     'evicted',
     'kicked out',
+    'missed heartbeat',
     'poll interval',
     'poll timeout',
     'session timeout',

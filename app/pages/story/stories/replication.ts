@@ -147,6 +147,18 @@ const replication: Variant = {
 export default {
   id: 'replication',
   title: 'A record is replicated',
-  keywords: ['replication', 'high watermark', 'ISR', 'in-sync replicas', 'replica', 'follower', 'durability'],
+  keywords: [
+    'replication',
+    'high watermark',
+    'ISR',
+    'in-sync replicas',
+    'replica',
+    'follower',
+    'durability',
+    'long poll',
+    'fetch waits',
+    'slow fetch',
+    'empty fetch',
+  ],
   variants: [replication],
 } satisfies Story
