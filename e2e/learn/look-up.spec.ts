@@ -39,7 +39,7 @@ for (const [query, href, unit, takeStep] of [
     'Write a request by hand',
     'exercises/array-count/',
     'request-exercises',
-    (page: Page) => page.locator('main :is(input, textarea)').first().fill('02'),
+    (page: Page) => page.locator('main [role=grid]').first().press('2'),
   ],
 ] as const) {
   test(`${href} counts only after a step, also after a reload`, async ({ page }) => {

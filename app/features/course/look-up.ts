@@ -20,7 +20,14 @@ export function isLookingUp(): boolean {
 }
 
 /** What the user works with in a long page or an exercise. Scrolling and following links is still looking. */
-const CONTROLS = 'main :is(button, summary, .field)'
+const CONTROLS = 'main :is(button, summary, input, textarea, select, .field, [role=grid], [role=tree])'
+const STEP_EVENTS = ['click', 'input', 'keydown']
+
+function isStep(event: Event): boolean {
+  // The grid takes its digits without an input event. Other keys only move on, or are shortcuts.
+  const isOtherKey = event instanceof KeyboardEvent && !/^\w$/.test(event.key)
+  return !isOtherKey && event.target instanceof Element && event.target.closest(CONTROLS) !== null
+}
 
 /** Whether the user studies the page's unit. It is false in the first render, and while the unit is only looked up. */
 export function useIsStudying(): boolean {
@@ -31,13 +38,12 @@ export function useIsStudying(): boolean {
       stop.abort()
       setIsStudying(true)
     }
-    const onStep = ({ type, target }: Event): void => {
-      if (!(target as Element).closest(type === 'click' ? CONTROLS : 'main')) return
+    const onEvent = (event: Event): void => {
+      if (!isStep(event)) return
       replaceUrl({}, { isLookUp: false })
       start()
     }
-    for (const type of ['click', 'input'])
-      document.addEventListener(type, onStep, { capture: true, signal: stop.signal })
+    for (const type of STEP_EVENTS) document.addEventListener(type, onEvent, { capture: true, signal: stop.signal })
     if (!isLookingUp()) start()
     return () => stop.abort()
   }, [])
