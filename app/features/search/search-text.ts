@@ -38,7 +38,7 @@ const MINOR_PAGES = /^(?:exercises|reference\/(?:errors|settings)|manual\/(?:lib
 const MINOR_WEIGHT = 0.6
 /** An API's summary is short, so one word of a question counts for much in it. */
 const API_WEIGHT = 0.8
-const FAVOURED_WEIGHT = 1.8
+const FAVOURED_WEIGHT = 1.5
 
 /** The next match of a page adds less than the first of another. */
 const REPEAT_WEIGHT = 0.6
