@@ -13,14 +13,12 @@ async function findResult(page: Page, query: string, href: string) {
   return { before: await readProgress(page), result: page.locator(`[role=option][href="${href}"]`) }
 }
 
-/** The search opens only once the page is interactive, and so has run its effects. */
 async function waitForPage(page: Page, href: string): Promise<void> {
   await expect(page).toHaveURL(new RegExp(`/${href}$`))
   await expect(page.locator('main .unit-place')).toBeAttached()
   await expect(page.locator('h1')).not.toHaveText('The illustrated Kafka connection')
-  await page.locator('#search').focus()
-  await expect(page.getByRole('option').first()).toBeVisible()
-  await page.keyboard.press('Escape')
+  await page.waitForLoadState('networkidle')
+  await expect(page.locator('.story-page:not(.is-live)')).toHaveCount(0)
 }
 
 const pressBack = (page: Page) => page.keyboard.press('ArrowLeft')
