@@ -3,6 +3,7 @@ import type { VersionRange } from '../schema/types.ts'
 import { getApi } from './apis.ts'
 import { listSchemaLines } from './message-schemas.ts'
 import { readHead } from './read-schema-line.ts'
+import { withCatalog } from './own-catalog.ts'
 
 /** An entry of the list of messages. */
 export interface MessageInfo {
@@ -21,7 +22,7 @@ let infos: readonly MessageInfo[] | undefined
 
 /** All messages, by name. */
 export function listMessages(): readonly MessageInfo[] {
-  infos ??= listSchemaLines().map(infoOf)
+  infos ??= withCatalog(undefined, () => listSchemaLines().map(infoOf))
   return infos
 }
 

@@ -1,8 +1,9 @@
 /** The index of Kafka's APIs: keys, names, versions and header versions. */
-import type { VersionRange } from '../schema/types.ts'
+import type { OwnVersion, VersionRange } from '../schema/types.ts'
 import { inRange, parseVersions } from '../schema/versions.ts'
 import { APIS } from './generated/apis.ts'
 import { RELEASE_CHANGES } from './release-data.ts'
+import { getOwnCatalog, perCatalog } from './own-catalog.ts'
 
 type Versions = NonNullable<VersionRange>
 
@@ -37,6 +38,11 @@ export interface ApiInfo {
    * one.
    */
   readonly responseHeaderVersion: (version: number) => number
+  /**
+   * The user's files that decide some of its versions.
+   * @internal
+   */
+  readonly files?: OwnVersion['files']
 }
 
 let apis: readonly ApiInfo[] | undefined
@@ -47,6 +53,11 @@ export function listApis(): readonly ApiInfo[] {
   apis ??= APIS.split('\n').map(readApi)
   return apis
 }
+
+/** The same as `getApi` gives them: with the user's own APIs and versions. */
+export const listKnownApis = perCatalog((): readonly ApiInfo[] => [
+  ...new Set([...listApis(), ...(getOwnCatalog()?.apis ?? [])].map(({ apiKey }) => getApi(apiKey)!)),
+])
 
 let newestReleased: Map<number, number> | undefined
 
@@ -78,7 +89,8 @@ export function getApi(keyOrName: number | string): ApiInfo | undefined {
       for (const name of [api.apiKey, ...api.formerNames, api.request, api.response, api.name])
         found.set(typeof name === 'string' ? name.toLowerCase() : name, api)
   }
-  return found.get(typeof keyOrName === 'string' ? keyOrName.toLowerCase() : keyOrName)
+  const key = typeof keyOrName === 'string' ? keyOrName.toLowerCase() : keyOrName
+  return getOwnCatalog()?.apisByName.get(key) ?? found.get(key)
 }
 
 function readApi(line: string): ApiInfo {

@@ -2,7 +2,8 @@
 import type { FieldSchema, MessageSchema } from '../schema/types.ts'
 import { getApi } from './apis.ts'
 import type * as Generated from './generated/words.ts'
-import { getMessage, hasMessage } from './message-schemas.ts'
+import { getKafkaMessage, hasMessage } from './message-schemas.ts'
+import { getOwnCatalog } from './own-catalog.ts'
 
 /** The description of an API. */
 export interface ApiDescription {
@@ -42,18 +43,12 @@ class CatalogDescriptions implements Descriptions {
   }
 
   field(message: string, path: readonly string[]): string | undefined {
-    if (!hasMessage(message)) return undefined
-    const schema = getMessage(message)
-    const sentences = this.#sentencesOf(schema)
-    let fields: readonly FieldSchema[] | undefined = schema.fields
-    let field: FieldSchema | undefined
-    for (const name of path) {
-      field = fields?.find((candidate) => candidate.name === name)
-      if (!field) return undefined
-      const type: string = field.type.replaceAll('[]', '')
-      fields = field.fields ?? schema.commonStructs.find((struct) => struct.name === type)?.fields
-    }
-    return field && sentences.get(field)
+    const own = getOwnCatalog()?.messages.get(message)
+    const about = own && findField(own, path)?.about
+    if (about !== undefined || !hasMessage(message)) return about
+    const schema = getKafkaMessage(message)
+    const field = findField(schema, path)
+    return field && this.#sentencesOf(schema).get(field)
   }
 
   node(key: string): string | undefined {
@@ -92,3 +87,15 @@ export async function loadDescriptions(): Promise<Descriptions> {
 /** All fields in the order of the generator: each field is followed by its own fields. */
 const allFields = (fields: readonly FieldSchema[]): FieldSchema[] =>
   fields.flatMap((field) => [field, ...allFields(field.fields ?? [])])
+
+function findField(schema: MessageSchema, path: readonly string[]): FieldSchema | undefined {
+  let fields: readonly FieldSchema[] | undefined = schema.fields
+  let field: FieldSchema | undefined
+  for (const name of path) {
+    field = fields?.find((candidate) => candidate.name === name)
+    if (!field) return undefined
+    const type: string = field.type.replaceAll('[]', '')
+    fields = field.fields ?? schema.commonStructs.find((struct) => struct.name === type)?.fields
+  }
+  return field
+}

@@ -15,9 +15,5 @@ export interface ApiHelp {
   }[]
 }
 
-/** The help for an API of the catalog. */
-export function apiHelp(apiKey: number): ApiHelp {
-  const help = HELP[apiKey]
-  if (!help) throw new RangeError(`There is no API with the key ${String(apiKey)}`)
-  return help
-}
+/** It is empty for an API that Kafka does not have. */
+export const apiHelp = (apiKey: number): ApiHelp => HELP[apiKey] ?? { sentBy: '', errors: [], logs: [] }

@@ -11,6 +11,7 @@ import { specOf } from './listed-spec.ts'
 import { REQUEST_HEAD, RESPONSE_HEAD } from './frame-start.ts'
 import { hashOf } from './names.ts'
 import { setBounded } from './bounded-collections.ts'
+import { perCatalog } from '../catalog/own-catalog.ts'
 
 export interface ListedFrame {
   readonly list: FrameList
@@ -29,10 +30,10 @@ export function decodeListedFrame({ list, index, bytes }: ListedFrame): Layout {
 }
 
 /** A member's heartbeats differ only in their correlation id, and several parts of the analysis decode each one. */
-const recentBodies = new Map<number, { readonly rest: Uint8Array; readonly body: object }>()
+const recentBodies = perCatalog(() => new Map<number, { readonly rest: Uint8Array; readonly body: object }>())
 const MAX_CACHED_BYTES = 256
 
-/** The fields that this version has; none if the frame is truncated or malformed. */
+/** The fields that this version has; none if the frame is broken, or a user's schema lacks some of Kafka's. */
 export function bodyOf<Body>(frame: ListedFrame): Readonly<Partial<Body>> {
   const { list, index, bytes } = frame
   if (bytes.length > MAX_CACHED_BYTES) return decodeBody(frame)
@@ -42,10 +43,10 @@ export function bodyOf<Body>(frame: ListedFrame): Readonly<Partial<Body>> {
     (list.apiKey(index) << 17) ^
     (list.version(index) << 1) ^
     Number(list.isResponse(index))
-  const known = recentBodies.get(key)
+  const known = recentBodies().get(key)
   if (known && sameBytes(known.rest, rest)) return known.body as Partial<Body>
   const body = decodeBody<Body>({ list, index, bytes: new Uint8Array(bytes) })
-  setBounded(recentBodies, key, { rest: new Uint8Array(rest), body })
+  setBounded(recentBodies(), key, { rest: new Uint8Array(rest), body })
   return body
 }
 
@@ -53,7 +54,9 @@ function decodeBody<Body>(frame: ListedFrame): Partial<Body> {
   const layout = decodeListedFrame(frame)
   const row = layout.row('body')
   const isReadable = row >= 0 && !layout.tape.problems.some(({ severity }) => isBroken(severity))
-  return isReadable ? (structValue(layout.tape, row) as Partial<Body>) : {}
+  return isReadable && !layout.subject.schema?.own?.hasLostFields
+    ? (structValue(layout.tape, row) as Partial<Body>)
+    : {}
 }
 
 export interface TopicPartitions {

@@ -4,13 +4,14 @@ import { utf8Decode } from '../bytes/utf8.ts'
 import { uuidText } from '../bytes/uuid.ts'
 import { getApi } from '../catalog/apis.ts'
 import { type FrameSpec, headerStart } from '../frame/frame-spec.ts'
-import { headerVersionOf, messageOf, resolveHeader } from '../frame/header.ts'
-import { type Secrecy, secrecyOf, type SecretRange } from '../layout/secrets.ts'
+import { findOwnVersion, headerVersionOf, messageOf, resolveHeader } from '../frame/header.ts'
+import { type Secrecy, secrecyOf, type SecretRange, strongestOf } from '../layout/secrets.ts'
 import { Skimmer } from '../message/skim.ts'
 import { PARTITION_FIELDS, TOPIC_FIELDS } from '../nested/secrets/record-rows.ts'
 import { type ScanOptions, SecretScan } from '../nested/secrets/secret-batches.ts'
 import { isSecretTopic } from '../nested/secrets/secret-records.ts'
 import { resolveMessage } from '../schema/resolve.ts'
+import { withCatalog } from '../catalog/own-catalog.ts'
 
 type Label = 'topic' | 'topicId' | 'partition' | 'records'
 
@@ -24,8 +25,14 @@ const skimmer = /* @__PURE__ */ new Skimmer<Label>(
   (label, start, end) => visit(label, start, end),
 )
 
-/** For a message with records, of a known API. A newer version is read as the latest known one. */
+/** For a message with records, of a known API. A user's schema cannot hide what Kafka's finds. */
 export function judgeRecordFrame(bytes: Uint8Array, spec: FrameSpec, options: ScanOptions): Secrecy | undefined {
+  const judge = (): Secrecy | undefined => judgeBySchema(bytes, spec, options)
+  return findOwnVersion(spec) ? strongestOf([judge(), withCatalog(undefined, judge)]) : judge()
+}
+
+/** A newer version is read as the latest known one. */
+function judgeBySchema(bytes: Uint8Array, spec: FrameSpec, options: ScanOptions): Secrecy | undefined {
   const { side = 'request', apiKey = -1 } = spec
   const api = getApi(apiKey)!
   const version = Math.max(0, Math.min(spec.version ?? 0, api.versions.hi))

@@ -199,6 +199,8 @@ function explanationsOf(
   expectedId?: number,
   request?: Layout,
 ): Explanation[] {
+  // The encoder has made no mistake.
+  if (probe.layout.problems.some(({ code }) => code === 'fits-kafka')) return []
   // Records that decode after a fix of their header leave no room for another cause. Compressed ones may show no problem.
   const inBatchHeader = tryHypotheses(probe, [wrongMagic, wrongBatchField])
   if (inBatchHeader.length > 0) return inBatchHeader

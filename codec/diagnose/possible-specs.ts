@@ -4,7 +4,7 @@
  */
 import { int32At, int64At, isRecentTime } from '../bytes/numbers.ts'
 import type { ApiInfo } from '../catalog/apis.ts'
-import { getApi, listApis } from '../catalog/apis.ts'
+import { getApi, listKnownApis } from '../catalog/apis.ts'
 import type { Side } from '../frame/header.ts'
 import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET } from '../records/value.ts'
 import { inRange } from '../schema/versions.ts'
@@ -142,10 +142,10 @@ export function mayBeBrokenRequest(bytes: Uint8Array, spec: FrameSpec): boolean 
 /** The highest plausible version of an unknown API. */
 const MAX_VERSION = 30
 
-/** Whether a frame is a request of a newer API or a vendor's: its key is above all known ones, and a client id follows. */
+/** Whether a frame is a request of a newer API or a vendor's: its key is not known, and a client id follows. */
 export function isOfUnknownApi(bytes: Uint8Array): boolean {
   if (bytes.length < 14 || int32At(bytes, 0) !== bytes.length - 4 || swappedRequestAt(bytes, 4)) return false
-  if (int32At(bytes, 4) >> 16 <= listApis().at(-1)!.apiKey || !mayBeKeyAndVersion(bytes, 4)) return false
+  if (getApi(int32At(bytes, 4) >> 16) || !mayBeKeyAndVersion(bytes, 4)) return false
   const length = (int32At(bytes, 10) << 16) >> 16
   // A small little-endian correlation id looks like a key whose second byte is 0.
   if (bytes[5] === 0 && length < MIN_CLIENT_ID_LENGTH) return false
@@ -254,7 +254,7 @@ export const BARE_FORMATS: readonly FormatAndSide[] = [
 export function* specsOfEveryApi(chosen: Chosen, parts: readonly FormatAndSide[]): Iterable<FrameSpec> {
   const api = chosen.apiKey === undefined ? undefined : getApi(chosen.apiKey)
   for (const [format, side] of parts)
-    for (const one of api ? [api] : listApis())
+    for (const one of api ? [api] : listKnownApis())
       for (const spec of versionsOf(one, format, side)) if (allowed(spec, chosen)) yield spec
 }
 

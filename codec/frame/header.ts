@@ -1,16 +1,24 @@
 /** The header and the message of a frame, and the names of header fields, which differ from the names in the schemas. */
-import type { ApiInfo } from '../catalog/apis.ts'
+import { type ApiInfo, getApi } from '../catalog/apis.ts'
 import { getMessage } from '../catalog/message-schemas.ts'
 import type { MessagePlan } from '../message/plan.ts'
 import { planMessage } from '../message/plan.ts'
 import { resolveMessage } from '../schema/resolve.ts'
-import type { ResolvedMessage } from '../schema/types.ts'
+import type { OwnVersion, ResolvedMessage } from '../schema/types.ts'
 
 export const SIDES = ['request', 'response'] as const
 export type Side = (typeof SIDES)[number]
 
 /** The message that one side of an API sends. */
 export const messageOf = (api: ApiInfo, side: Side) => getMessage(side === 'request' ? api.request : api.response)
+
+/** Set if a user's file decides this version. A newer version than all known ones is read as the newest. */
+export function findOwnVersion(spec: { apiKey?: number; side?: Side; version?: number }): OwnVersion | undefined {
+  const { apiKey = -1, side = 'request', version = -1 } = spec
+  const api = getApi(apiKey)
+  if (!api?.files || version < api.versions.lo) return undefined
+  return resolveMessage(messageOf(api, side), Math.min(version, api.versions.hi)).schema.own
+}
 
 /**
  * The header version of an API at a version. It comes from the catalog, because ApiVersions and ControlledShutdown do

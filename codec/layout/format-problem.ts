@@ -168,6 +168,7 @@ const CLAUSES: Record<Exclude<ProblemCode, keyof typeof PREDICATES>, Sentence> =
     `version ${a} is unknown; the known versions are ${e}. Choose one of them to see whether its layout fits`,
   'newer-version': (e, a) =>
     `version ${a} is newer than this catalog, which has Kafka's protocol as of ${CATALOG_DATE}. It is decoded with the layout of version ${e}, and what does not fit that layout is shown as bytes`,
+  'fits-kafka': (e) => `the frame is well-formed by Kafka's schema, but does not fit your schema ${e}`,
   'duplicate-tag': (_, a) => `tag ${a} occurs a second time. Each tag may be sent once`,
   'tags-out-of-order': (e, a) =>
     `tag ${a} comes after a larger one; it should be ${e}. Kafka accepts this, but encoders sort their tags`,

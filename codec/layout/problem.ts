@@ -43,6 +43,7 @@ export type ProblemCode =
   | 'unknown-record-type' // the types known here; type found
   | 'unknown-version' // range known; version found
   | 'newer-version' // the newest known version, whose layout is used; version found
+  | 'fits-kafka' // the user's schema file, which the frame does not fit; none
   | 'wrong-api' // key that was selected; key found
   | 'wrong-version' // version that was selected; version found
   | 'not-this-side' // the selected side

@@ -74,7 +74,7 @@ class Filler {
       const isFull = this.all || this.#isNeeded(field, path)
       if (!isFull && field.tag >= 0 && !SENT_TAGS.test(at)) value[field.key] = copyDefault(field)
       else if (!isFull && ABSENT_FIELDS.test(at)) value[field.key] = field.nullable ? null : copyDefault(field)
-      else if (!isFull && EMPTY_ARRAYS.test(at)) value[field.key] = []
+      else if (!isFull && field.type.kind === 'array' && EMPTY_ARRAYS.test(at)) value[field.key] = []
       else value[field.key] = this.#value(field.type, field, struct, scope, index, path)
     }
     return value
@@ -167,6 +167,6 @@ const ruleFor = (kind: ResolvedType['kind'], at: string): ValueRule | undefined 
 
 /** Small and large integers can have the same name; a value that does not fit becomes 1. */
 function fitting(kind: ScalarType, number: number): number {
-  const max = { int8: 127, int16: 32767, uint16: 65535 }[kind as string] ?? Infinity
-  return Math.abs(number) > max ? 1 : number
+  const max = { int8: 127, int16: 32767, uint16: 65535, int32: 2 ** 31, uint32: 2 ** 31 }[kind as string] ?? Infinity
+  return Math.abs(number) > max || (number < 0 && kind.startsWith('u')) ? 1 : number
 }

@@ -40,10 +40,10 @@ export function judgeLayout(layout: Layout, decompressed: readonly Layout[] = []
 const isInEmptyBatch = (layout: Layout, path: string): boolean =>
   layout.lineage(layout.row(path)).some((row) => new Field(layout, row).get('recordCount').number === 0)
 
-/** A request with the header version that its API and version call for. */
+/** A request by Kafka's schema, with the header version that its API and version call for. */
 function isReadAsByBroker({ subject }: Layout): boolean {
   const { side, schema, apiKey = -1, version = 0, readAs, headerVersion, hasHeader } = subject
-  if (subject.kind === 'part' || (side !== 'request' && schema?.type !== 'request')) return false
+  if (schema?.own || subject.kind === 'part' || (side !== 'request' && schema?.type !== 'request')) return false
   // The header of a version that is newer than the catalog is not known.
   const usual = readAs === undefined ? getApi(apiKey)?.requestHeaderVersion(version) : undefined
   return hasHeader !== true || usual === undefined || headerVersion === undefined || headerVersion === usual

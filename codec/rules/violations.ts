@@ -113,7 +113,7 @@ export function checkFields(
   const { schema, version = 0, readAs = version } = layout.subject
   const api = schema?.type === 'request' ? getApi(schema.apiKey ?? -1) : undefined
   const body = layout.subject.kind === 'frame' ? layout.row('body') : 0
-  if (!schema || api?.request !== schema.name || body < 0) return found
+  if (!schema || schema.own || api?.request !== schema.name || body < 0) return found
   const key = `${api.name} ${readAs}`
   if (!plans.has(key))
     plans.set(
@@ -175,6 +175,7 @@ function toViolation(rule: RuleText, field: Field, others: readonly Field[] = []
 
 /** `isReadable`: whether a broker gets as far as the fields. It checks the version before that. */
 export function findViolations(layout: Layout, isReadable: boolean, decompressed: readonly Layout[]): Violation[] {
+  if (layout.subject.schema?.own) return []
   const version = findVersionRule(layout)
   if (version) {
     const violation = toViolation(version, new Field(layout, Math.max(0, layout.row('header.apiVersion'))))

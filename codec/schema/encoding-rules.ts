@@ -1,6 +1,7 @@
 /** The encoding rules of a message at a version, found from its schema. */
 import { resolveMessage } from './resolve.ts'
 import type { MessageSchema, ResolvedField, ResolvedStruct } from './types.ts'
+import { joinWithAnd } from '../bytes/lists.ts'
 
 /**
  * The parts of the format that a message uses at a version. `strings` to `arrays` ignore the fields in `notCompact`.
@@ -54,9 +55,6 @@ function innermost(field: ResolvedField): string {
   return type.kind
 }
 
-const listed = (items: readonly string[]): string =>
-  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)!}`
-
 /**
  * Two to four sentences on how this version is written; `headerVersion` is that of the request's header, if there is
  * one.
@@ -65,7 +63,7 @@ export function rulesParagraph(schema: MessageSchema, version: number, headerVer
   const rules = encodingRules(schema, version)
   const { flexibleVersions, type } = schema
   const sentences: string[] = []
-  const sized = listed([
+  const sized = joinWithAnd([
     ...(rules.strings ? ['strings'] : []),
     ...(rules.bytes ? ['byte arrays'] : []),
     ...(rules.records ? ['records'] : []),
@@ -79,10 +77,10 @@ export function rulesParagraph(schema: MessageSchema, version: number, headerVer
     )
     if (rules.tagged.length > 0)
       sentences.push(
-        `${listed(rules.tagged)} ${rules.tagged.length === 1 ? 'is a tagged field' : 'are tagged fields'}, sent only if the value is not the default.`,
+        `${joinWithAnd(rules.tagged)} ${rules.tagged.length === 1 ? 'is a tagged field' : 'are tagged fields'}, sent only if the value is not the default.`,
       )
     if (rules.notCompact.length > 0)
-      sentences.push(`The length before ${listed(rules.notCompact)} keeps its fixed width.`)
+      sentences.push(`The length before ${joinWithAnd(rules.notCompact)} keeps its fixed width.`)
     if (type === 'request' && headerVersion !== undefined && headerVersion >= 2)
       sentences.push('The client id in the header keeps its int16 length.')
   } else {
@@ -90,7 +88,7 @@ export function rulesParagraph(schema: MessageSchema, version: number, headerVer
       flexibleVersions === null
         ? 'is not flexible, like all versions of this message'
         : `precedes flexible versions, which begin at ${flexibleVersions.lo}`
-    const int32 = listed([
+    const int32 = joinWithAnd([
       ...(rules.bytes ? ['byte arrays'] : []),
       ...(rules.records ? ['records'] : []),
       ...(rules.arrays ? ['arrays'] : []),
@@ -100,7 +98,7 @@ export function rulesParagraph(schema: MessageSchema, version: number, headerVer
       ...(int32 === '' ? [] : [`an int32 before ${int32}`]),
     ]
     sentences.push(
-      `Version ${version} ${why}: ${lengths.length > 0 ? `lengths have a fixed width, ${listed(lengths)}, and` : ''} no struct carries tagged fields.`.replace(
+      `Version ${version} ${why}: ${lengths.length > 0 ? `lengths have a fixed width, ${joinWithAnd(lengths)}, and` : ''} no struct carries tagged fields.`.replace(
         '  ',
         ' ',
       ),

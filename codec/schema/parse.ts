@@ -22,7 +22,7 @@ export function parseSchema(jsonText: string): MessageSchema {
 }
 
 /** Replaces comments by spaces of the same length, so that the positions in errors of JSON.parse stay correct. */
-const withoutComments = (text: string): string =>
+export const withoutComments = (text: string): string =>
   text.replace(/"(?:[^"\\]|\\.)*"|\/\/[^\n]*|\/\*[\s\S]*?\*\//g, (match) =>
     match.startsWith('"') ? match : match.replace(/[^\n]/g, ' '),
   )

@@ -30,6 +30,8 @@ const SCALARS = new Set<string>([
   'records',
 ] satisfies ScalarType[])
 
+export const isScalar = (type: string): type is ScalarType => SCALARS.has(type)
+
 const cache = new WeakMap<MessageSchema, Map<number, ResolvedMessage>>()
 
 /** Throws SchemaError for a version outside `validVersions` and for types that the schema does not declare. */
@@ -38,6 +40,7 @@ export function resolveMessage(schema: MessageSchema, version: number): Resolved
     throw new TypeError('The schema must be an object. For a name, call getMessage(name).')
   if (!Number.isInteger(version) || !inRange(schema.validVersions, version))
     throw new SchemaError(schema.name, `has no version ${String(version)}`)
+  if (schema.at) return resolveMessage(schema.at(version), version)
   let versions = cache.get(schema)
   if (!versions) cache.set(schema, (versions = new Map<number, ResolvedMessage>()))
   let resolved = versions.get(version)
@@ -86,7 +89,7 @@ class Resolver {
 
   #type(text: string, schema: FieldSchema, within: readonly string[]): ResolvedType {
     if (text.startsWith('[]')) return { kind: 'array', element: this.#type(text.slice(2), schema, within) }
-    if (SCALARS.has(text)) return { kind: text as ScalarType }
+    if (isScalar(text)) return { kind: text }
     const fields = schema.fields ?? this.#structs.get(text)
     if (!fields) throw new SchemaError(`${within.join('.')}.${schema.name}`, `type ${text} is not declared`)
     if (schema.fields) this.#structs.set(text, fields)

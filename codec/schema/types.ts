@@ -43,6 +43,39 @@ export interface MessageSchema {
   readonly latestVersionUnstable?: boolean
   readonly fields: readonly FieldSchema[]
   readonly commonStructs: readonly StructSchema[]
+  /**
+   * For a message that has versions from a user's file: the schema that decides each version.
+   * @internal
+   */
+  readonly at?: ((version: number) => MessageSchema) | undefined
+  /**
+   * Beside `at`: the text of the user's file for this message, if it has one.
+   * @internal
+   */
+  readonly source?: string | undefined
+  /**
+   * Set in a result of `at` if a user's file decides that version.
+   * @internal
+   */
+  readonly own?: OwnVersion
+}
+
+/** What reads fields of Kafka's messages by their names. */
+export type FieldReader = 'tap' | 'records' | 'findings'
+
+/** A version of a message that a user's file decides. */
+export interface OwnVersion {
+  /** The file's name, ready for display. */
+  readonly file: string
+  /** The files of both messages of its API. */
+  readonly files: readonly { readonly name: string; readonly text: string }[]
+  /** Whether Kafka has this API. */
+  readonly isOfKafka: boolean
+  /** Whether the file renames or removes a field of Kafka's, or gives it another type; and who needs such a field. */
+  readonly hasLostFields: boolean
+  readonly missedBy: readonly FieldReader[]
+  /** Whether these bytes are a whole body by Kafka's schema of the same version. */
+  readonly fitsKafka: (bytes: Uint8Array, start: number, end: number) => boolean
 }
 
 export type ScalarType =

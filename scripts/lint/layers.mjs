@@ -28,6 +28,7 @@ export const CODEC_LAYERS = [
   'output',
   'compare',
   'broker',
+  'own',
   'public',
   'index',
 ]

@@ -24,7 +24,7 @@ export class FrameSkimmer<Label> {
     let schemas = this.#schemas.get(id)
     if (!schemas) {
       const api = getApi(apiKey)
-      if (!api || version < 0 || version > api.versions.hi) return 0
+      if (!api || version < api.versions.lo || version > api.versions.hi) return 0
       schemas = [
         resolveHeader(side, headerVersionOf(api, side, version)),
         resolveMessage(messageOf(api, side), version),

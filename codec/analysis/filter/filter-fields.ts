@@ -3,13 +3,14 @@ import { capitalise } from '../../bytes/quantities.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { listMessages } from '../../catalog/all-messages.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
-import { getMessage } from '../../catalog/message-schemas.ts'
+import { getKafkaMessage } from '../../catalog/message-schemas.ts'
 import { decodeAs } from '../../frame/decode.ts'
 import type { Layout } from '../../layout/layout.ts'
 import type { FieldSchema, Value } from '../../schema/types.ts'
 import type { FilterTerm } from './filter-terms.ts'
 import { specOf } from '../../conversation/listed-spec.ts'
 import { type Exchange, firstFrameOf } from '../outcome.ts'
+import { getOwnCatalog, perCatalog } from '../../catalog/own-catalog.ts'
 
 export type Operator = '=' | '!=' | '<' | '<=' | '>' | '>='
 
@@ -32,28 +33,29 @@ interface KnownField {
 
 const ANY_API = -1
 const ENVELOPE = 58
-let known: Map<string, KnownField> | undefined
 
 /** `max_wait_ms`, as Kafka's protocol guide writes it, is `MaxWaitMs`. */
 const normalise = (name: string): string => name.toLowerCase().replaceAll('_', '')
 
-export function knownFields(): ReadonlyMap<string, KnownField> {
-  if (known) return known
-  const fields = (known = new Map<string, KnownField>())
+export const knownFields = perCatalog((): ReadonlyMap<string, KnownField> => {
+  const fields = new Map<string, KnownField>()
   const add = ({ name, fields: inner = [] }: Pick<FieldSchema, 'name' | 'fields'>, apiKey: number): void => {
     const field = fields.get(normalise(name)) ?? { name, apis: new Set<number>() }
     fields.set(normalise(name), field)
     field.apis.add(apiKey)
     for (const child of inner) add(child, apiKey)
   }
-  for (const { name, type } of listMessages()) {
-    const { apiKey, fields: own, commonStructs } = getMessage(name)
+  const messages = [
+    ...listMessages().map(({ name }) => getKafkaMessage(name)),
+    ...(getOwnCatalog()?.messages.values() ?? []),
+  ]
+  for (const { type, apiKey, fields: own, commonStructs } of messages) {
     for (const field of [...own, ...commonStructs.flatMap((struct) => struct.fields)])
       add(field, type === 'request' || type === 'response' ? apiKey! : ANY_API)
   }
   for (const name of OTHER_FIELDS) add({ name }, ANY_API)
   return fields
-}
+})
 
 export const isKnownField = (path: string): boolean => knownFields().has(normalise(path).split('.').at(-1)!)
 

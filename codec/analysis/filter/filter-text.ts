@@ -1,6 +1,6 @@
 /** Edits and completes the text of a filter. */
 import { capitalise } from '../../bytes/quantities.ts'
-import { listApis } from '../../catalog/apis.ts'
+import { listKnownApis } from '../../catalog/apis.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import { knownFields, quoteFilterValue } from './filter-fields.ts'
 import { FILTER_KEYS, FILTER_WORDS, listStates } from './filter-terms.ts'
@@ -91,7 +91,7 @@ const listTerms = (): FilterNames => ({
     'size>',
     'time>',
   ],
-  API: listApis().map(({ name }) => name),
+  API: listKnownApis().map(({ name }) => name),
   field: [...knownFields().values()]
     .map(({ name }) => `${ROW_NAMES.includes(name) ? capitalise(name) : name}=`)
     .sort((a, b) => a.length - b.length),

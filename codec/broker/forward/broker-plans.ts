@@ -1,8 +1,10 @@
 /** Which responses name brokers, by their schemas, and how they are read. */
-import { getApi, listApis } from '../../catalog/apis.ts'
+import { getApi, listKnownApis } from '../../catalog/apis.ts'
 import { headerVersionOf, messageOf, resolveHeader } from '../../frame/header.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
-import type { ResolvedField, ResolvedStruct, ResolvedType } from '../../schema/types.ts'
+import type { ResolvedField, ResolvedMessage, ResolvedStruct, ResolvedType } from '../../schema/types.ts'
+import { perCatalog } from '../../catalog/own-catalog.ts'
+import { API } from '../../catalog/api-keys.ts'
 
 /** A response in two parts: only the second one names brokers, and it never has records. */
 export interface ResponsePlan {
@@ -33,22 +35,30 @@ function hasRecords(type: ResolvedType): boolean {
   )
 }
 
-let naming: ReadonlySet<number> | undefined
+/** Whether the tap reads this field of a message by its name. */
+export function isForwardingField({ name }: ResolvedField, message: ResolvedMessage): boolean {
+  if (message.schema.name === 'ProduceRequest') return name === 'Acks'
+  if (message.schema.type !== 'response') return false
+  if (message.schema.apiKey === API.ApiVersions) return ['ErrorCode', 'ApiKey', 'MaxVersion'].includes(name)
+  return namesBrokers(message) && ['NodeId', 'BrokerId', 'Host', 'Port'].includes(name)
+}
 
 /** The keys of the APIs that name brokers at their newest version. */
-export const apisNamingBrokers = (): ReadonlySet<number> =>
-  (naming ??= new Set(
-    listApis()
-      .filter((api) => namesBrokers(resolveMessage(messageOf(api, 'response'), api.versions.hi)))
-      .map(({ apiKey }) => apiKey),
-  ))
+export const apisNamingBrokers = perCatalog(
+  (): ReadonlySet<number> =>
+    new Set(
+      listKnownApis()
+        .filter((api) => namesBrokers(resolveMessage(messageOf(api, 'response'), api.versions.hi)))
+        .map(({ apiKey }) => apiKey),
+    ),
+)
 
-const plans = new Map<number, ResponsePlan | undefined>()
+const getPlans = perCatalog(() => new Map<number, ResponsePlan | undefined>())
 
 /** Undefined if the response names no brokers at this version, or if the version is not known. */
 export function brokerPlan(apiKey: number, version: number): ResponsePlan | undefined {
   if (!isKnownVersion(apiKey, version)) return undefined
-  const id = (apiKey << 16) | version
+  const [plans, id] = [getPlans(), (apiKey << 16) | version]
   if (!plans.has(id)) {
     const plan = responsePlan(apiKey, version)
     plans.set(id, namesBrokers(plan.tail) ? plan : undefined)

@@ -9,6 +9,7 @@ import { splitStruct, isKnownVersion } from './broker-plans.ts'
 import { FieldReader } from './field-reader.ts'
 import { FramePieces } from './frame-pieces.ts'
 import type { PendingRequests } from '../../frame/pairing.ts'
+import { perCatalog } from '../../catalog/own-catalog.ts'
 
 export interface WaitingRequest {
   readonly correlationId: number
@@ -78,16 +79,16 @@ export class RequestStream {
   }
 }
 
-const starts = new Map<number, readonly ResolvedStruct[]>()
+const starts = perCatalog(() => new Map<number, readonly ResolvedStruct[]>())
 
 function upToAcks(version: number): readonly ResolvedStruct[] {
-  let start = starts.get(version)
+  let start = starts().get(version)
   if (!start) {
     const api = getApi(API.Produce)!
     const message = resolveMessage(messageOf(api, 'request'), version)
     const count = message.fields.findIndex(({ name }) => name === 'Acks') + 1
     start = [resolveHeader('request', headerVersionOf(api, 'request', version)), splitStruct(message, count)[0]]
-    starts.set(version, start)
+    starts().set(version, start)
   }
   return start
 }

@@ -262,6 +262,8 @@ export function findConsequence(bytes: Uint8Array, topicNames?: ReadonlyMap<stri
     const doubt = `The bytes are not exactly one valid request, so their effect is uncertain. ${withShortPaths(formatProblem(problem), layout)}`
     return { action, targets, doubt }
   }
+  const own = layout.subject.schema?.own
+  if (own) return { action, targets, doubt: `The request has your schema ${own.file}, so its effect is not known.` }
   return rule === null || body.value('ValidateOnly') === true || applies?.(body) === false
     ? undefined
     : { action, targets }

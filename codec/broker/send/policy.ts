@@ -97,6 +97,8 @@ const isVersionQuery = ({ subject }: Layout, code: string): boolean =>
   subject.apiKey === API.ApiVersions && (code === 'newer-version' || code === 'unknown-version')
 
 function explainWrite(layout: Layout): string | undefined {
+  const own = layout.subject.schema?.own
+  if (own) return `Nothing is known of what a request by ${own.file} does, so it needs --allow-writes.`
   // Warnings count too: a broker can read a duplicate tag or a newer version differently.
   const problem = layout.problems.find(({ code }) => code !== 'explicit-default' && !isVersionQuery(layout, code))
   if (problem)

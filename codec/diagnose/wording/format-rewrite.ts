@@ -5,6 +5,7 @@ import { quotedText } from '../../bytes/visible-text.ts'
 import type { Advice } from '../../layout/advice.ts'
 import { formatViolationReaction } from '../../rules/violations.ts'
 import type { Explanation, FilledField, NoRewrite, Rewrite } from '../diagnosis.ts'
+import { joinWithAnd } from '../../bytes/lists.ts'
 
 const MAX_QUOTED_LENGTH = 60
 
@@ -15,9 +16,6 @@ function formatValue({ value, isArray }: FilledField): string {
   if (typeof value === 'string') return quotedText(value, MAX_QUOTED_LENGTH)
   return typeof value === 'object' ? 'empty' : String(value)
 }
-
-const joinWithAnd = (items: readonly string[]): string =>
-  items.length > 1 ? `${items.slice(0, -1).join(', ')} and ${items.at(-1)!}` : items.join('')
 
 const lastName = (path: string): string => path.replace(/^.*\./, '')
 

@@ -20,6 +20,7 @@ const TITLES: Partial<Record<ProblemCode, string>> = {
   'unknown-record-type': 'The record type is unknown.',
   'unknown-version': 'The version is unknown.',
   'newer-version': 'The version is newer than Wirescope knows.',
+  'fits-kafka': 'It fits Kafka’s schema, but not yours.',
   'wrong-api': 'The header names another API.',
   'wrong-version': 'The header names another version.',
   'not-this-side': 'Request and response are mixed up.',

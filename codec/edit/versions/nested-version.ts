@@ -1,7 +1,7 @@
 /** Encodes nested content again when the number that says what it is changes: its version, its record type, or its API. */
 import { concat } from '../../bytes/byte-arrays.ts'
 import { encodeScalar } from '../../bytes/scalars.ts'
-import { type ApiInfo, getApi, listApis, stableVersion } from '../../catalog/apis.ts'
+import { type ApiInfo, getApi, listKnownApis, stableVersion } from '../../catalog/apis.ts'
 import { decodeFrame } from '../../frame/decode.ts'
 import { encodeFrame } from '../../frame/encode-frame.ts'
 import { messageOf } from '../../frame/header.ts'
@@ -221,7 +221,7 @@ export interface VersionChoice {
 export function listVersionChoices(layout: Layout, row: number): readonly VersionChoice[] | undefined {
   const lead = findLead(layout, row)
   if (lead?.kind === 'apiKey' && lead.carrier > 0)
-    return listApis().map(({ apiKey, name }) => ({ value: apiKey, name }))
+    return listKnownApis().map(({ apiKey, name }) => ({ value: apiKey, name }))
   const schema = lead && findVersionedSchema(layout, row, lead)
   if (!schema?.validVersions) return undefined
   const { lo, hi } = schema.validVersions

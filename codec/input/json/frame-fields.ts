@@ -10,6 +10,7 @@ import { isBroken } from '../../layout/problem.ts'
 import { fromKafkaJson, toKafkaJson } from '../../message/kafka-json.ts'
 import type { InputChunk } from '../model/parsed-input.ts'
 import { isCount, type Line } from './line-numbers.ts'
+import { inRange } from '../../schema/versions.ts'
 
 interface RecordedFrame {
   readonly bytes: Uint8Array
@@ -45,7 +46,7 @@ function reencodeFields(layout: Layout, withHeader: boolean): Uint8Array | undef
 
 export function encodeFields({ side, apiKey, version, header, body }: Line): InputChunk | undefined {
   const api = isCount(apiKey) ? getApi(apiKey) : undefined
-  if (!api || !isCount(version) || version > api.versions.hi || (side !== 'request' && side !== 'response'))
+  if (!api || !isCount(version) || !inRange(api.versions, version) || (side !== 'request' && side !== 'response'))
     return undefined
   const { correlationId, clientId } = Object(header) as Line
   const frame = { side, apiKey: api.apiKey, version } as const

@@ -1,8 +1,9 @@
 /** Finds the names of APIs in text: in log lines without bytes, and in the labels and identifiers beside bytes. */
 import type { Range } from '../../bytes/range.ts'
-import { type ApiInfo, getApi, listApis } from '../../catalog/apis.ts'
+import { type ApiInfo, getApi, listKnownApis } from '../../catalog/apis.ts'
 import type { Side } from '../../frame/header.ts'
 import { isWordPart } from '../model/source-text.ts'
+import { perCatalog } from '../../catalog/own-catalog.ts'
 
 /** An API that a text names, with the side and version that follow the name. */
 export interface ApiMention extends Range {
@@ -31,19 +32,19 @@ const SIDE_WORDS = new Map<string, Side>([
   ['reply', 'response'],
 ])
 
-let names: ReadonlyMap<string, Pick<ApiMention, 'api' | 'side'>> | undefined
-
 /** Each name in lower case, also in the singular that older clients use, and also joined with a side. */
-const listNames = (): NonNullable<typeof names> =>
-  (names ??= new Map(
-    listApis().flatMap((api) => {
-      const name = api.name.toLowerCase()
-      return (name.endsWith('s') ? [name.slice(0, -1), name] : [name]).flatMap((one) => [
-        [one, { api }] as const,
-        ...Array.from(SIDE_WORDS, ([word, side]) => [one + word, { api, side }] as const),
-      ])
-    }),
-  ))
+const listNames = perCatalog(
+  (): ReadonlyMap<string, Pick<ApiMention, 'api' | 'side'>> =>
+    new Map(
+      listKnownApis().flatMap((api) => {
+        const name = api.name.toLowerCase()
+        return (name.endsWith('s') ? [name.slice(0, -1), name] : [name]).flatMap((one) => [
+          [one, { api }] as const,
+          ...Array.from(SIDE_WORDS, ([word, side]) => [one + word, { api, side }] as const),
+        ])
+      }),
+    ),
+)
 
 /** All names in order. Of several that overlap, the first and longest counts: OffsetFetch is no Fetch. */
 export function findApiNames(text: string): ApiMention[] {

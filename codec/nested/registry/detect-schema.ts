@@ -3,8 +3,16 @@
 /** Whether a file in a folder of schemas is read. */
 export const isSchemaFileName = (name: string): boolean => /\.(?:avsc|avdl|proto|json)(?:\.gz|\.zst)?$/i.test(name)
 
+/** Whether a text is in Kafka's own schema language, even if it is broken. Kafka's files begin with a licence. */
+export function isMessageSchema(text: string): boolean {
+  const head = text.slice(0, 1 << 14)
+  const hasOwnKeys = /["“]validVersions["”]\s*:|"type"\s*:\s*"(?:request|response)"[^]*"flexibleVersions"/.test(head)
+  return hasOwnKeys && /^\s*(?:(?:```|~~~).*\s*)?(?:\{|\/[/*])/.test(head)
+}
+
 /** Whether pasted text is a schema or a registry's response, even a broken one, and not bytes or a JSON value. */
 export function looksLikeSchema(text: string): boolean {
+  if (isMessageSchema(text)) return true
   // Also in a Markdown fence, as a JSON string, or with typographic quotes.
   const given = text
     .slice(0, 1 << 14)

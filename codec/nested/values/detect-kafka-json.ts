@@ -1,6 +1,6 @@
 /** Recognises JSON that is no application's value but the body of a Kafka message, as the site copies it. */
 import { EncodeError } from '../../bytes/encode-error.ts'
-import { listApis } from '../../catalog/apis.ts'
+import { listKnownApis } from '../../catalog/apis.ts'
 import { getMessage } from '../../catalog/message-schemas.ts'
 import { parseExactJson } from '../../message/exact-json.ts'
 import { fromKafkaJson, toKafkaJson } from '../../message/kafka-json.ts'
@@ -23,7 +23,7 @@ export function findKafkaJsonFits(text: string): KafkaJsonFit[] {
   const keys = Object.keys(json ?? {}).map((key) => key.toLowerCase())
   // A single number or string says too little.
   if (!json || (keys.length < 2 && typeof Object.values(json)[0] !== 'object')) return []
-  return listApis().flatMap((api) =>
+  return listKnownApis().flatMap((api) =>
     (['request', 'response'] as const).flatMap((side) => {
       const schema = getMessage(api[side])
       if (!keys.every((key) => schema.fields.some(({ name }) => name.toLowerCase() === key))) return []

@@ -2,6 +2,7 @@
 import { getApi } from '../../catalog/apis.ts'
 import { listFormats } from '../../frame/choose-format.ts'
 import { type Format, type FrameSpec, isOfMessage, isPart } from '../../frame/frame-spec.ts'
+import { findOwnVersion } from '../../frame/header.ts'
 
 const LAYOUTS: Partial<Record<Format, string>> = {
   'size+header+body': 'Frame',
@@ -32,6 +33,12 @@ export function specTitle(spec: FrameSpec, versions?: string): string {
   return isPart(spec) ? `${labelOfFormat(spec.format)} of ${title}` : title
 }
 
+/** ` (Draft.json)` if a user's file decides the frame; otherwise empty. */
+export function ownFileSuffix(spec: Parameters<typeof findOwnVersion>[0]): string {
+  const own = findOwnVersion(spec)
+  return own ? ` (${own.file})` : ''
+}
+
 /** `Metadata v12 response`, `Metadata v0 to v3 response`. */
 export const specLabel = (spec: FrameSpec, versions?: string): string =>
-  isOfMessage(spec) ? `${specTitle(spec, versions)} ${spec.side ?? 'frame'}` : specTitle(spec)
+  isOfMessage(spec) ? `${specTitle(spec, versions)} ${spec.side ?? 'frame'}${ownFileSuffix(spec)}` : specTitle(spec)

@@ -129,7 +129,15 @@ export function meaningsOf(layout: Layout, row: number): MeaningChoices | undefi
 function choicesOf(table: MeaningTable, code: NodeShape['code']): MeaningChoice[] {
   const keys = Object.keys(table.values)
   const numeric = code !== 'uuid' && typeOf({ code } as NodeShape) !== 'string'
-  return (numeric ? keys.map(BigInt).sort((a, b) => (a < b ? -1 : 1)) : keys).map((key) => ({
+  // A user's schema can have a number where Kafka has a string.
+  return (
+    numeric
+      ? keys
+          .filter((key) => /^-?\d+$/.test(key))
+          .map(BigInt)
+          .sort((a, b) => (a < b ? -1 : 1))
+      : keys
+  ).map((key) => ({
     value: typeof key === 'string' || code === 'int64' ? key : Number(key),
     ...table.values[String(key)]!,
   }))

@@ -7,6 +7,9 @@ import { type TopicIndex, topicIndexOf } from '../../analysis/facts/topic-index.
 import type { Connection } from '../../conversation/frame-list.ts'
 import { type Exchange, latencyOf, OUTCOME_LABELS, outcomeOf } from '../../analysis/outcome.ts'
 import { formatNames, formatSize } from '../../bytes/quantities.ts'
+import { ownFileSuffix } from '../row/spec-label.ts'
+import { SIDES } from '../../frame/header.ts'
+import { unique } from '../../bytes/lists.ts'
 
 export type LinePaint = (ink: 'dim' | 'bold' | 'error', text: string) => string
 
@@ -140,7 +143,9 @@ function nameOf({ list, request, response }: Exchange): string {
   if (kind !== 'message') return kind.replace('sasl', 'SASL').replace('-', ' ')
   const apiKey = list.apiKey(frame)
   if (apiKey < 0) return 'response without request'
-  return `${apiName(apiKey)} v${String(list.version(frame))}`
+  const version = list.version(frame)
+  const files = unique(SIDES.map((side) => ownFileSuffix({ apiKey, version, side })))
+  return `${apiName(apiKey)} v${String(version)}${files.join('').replace(') (', ', ')}`
 }
 
 function sizeText({ list }: Exchange, frame: number): string {

@@ -14,6 +14,7 @@ import { otherPeer } from '../../net/byte-stream.ts'
 import { LineProblems } from './line-problems.ts'
 import type { FrameLine } from './line-types.ts'
 import { joinMarks, markToJson, type UnseenMark } from '../../conversation/unseen-mark.ts'
+import { findOwnVersion } from '../../frame/header.ts'
 
 /** The `apiName` of frames that are not messages. */
 const KIND_NAMES: Readonly<Record<Exclude<FrameKind, 'message'>, string>> = {
@@ -123,13 +124,15 @@ export class JsonLines {
     const isKnown = isMessage && (!isResponse || request !== undefined || list.apiKey(index) >= 0)
     const apiKey = isKnown ? list.apiKey(index) : null
     const complete = list.isComplete(index)
+    const side = isResponse ? 'response' : 'request'
     const json = visibleJson({
       stream,
-      dir: !isTraffic ? null : isResponse ? 'response' : 'request',
+      dir: isTraffic ? side : null,
       n,
       apiKey,
       apiName: !isMessage ? KIND_NAMES[kind] : apiKey === null ? 'Unpaired' : (getApi(apiKey)?.name ?? null),
       version: isKnown ? list.version(index) : null,
+      schemaFile: apiKey === null ? undefined : findOwnVersion({ apiKey, side, version: list.version(index) })?.file,
       ...(list.guessed.has(index) && { confidence: 'could be' }),
       correlationId: isMessage ? list.correlationId(index) : null,
       request,

@@ -11,6 +11,8 @@ export interface FrameLine {
   readonly apiKey: number | null
   readonly apiName: string | null
   readonly version: number | null
+  /** Only if a user's file decides the frame: its name. */
+  readonly schemaFile?: string | undefined
   /** Only if the API or version is a guess. */
   readonly confidence?: 'could be'
   readonly correlationId: number | null

@@ -146,8 +146,8 @@ const RACE_READING =
   'Either the value is too low, or the log grew while the broker built the response, as it can in Kafka.'
 
 /**
- * The rules that a response breaks, in the order pairing, mirror, reference, offsets. If either body does not decode, or
- * the versions differ, only pairing is checked. Compressed batches need not be open. Without a request, only the rules
+ * The rules that a response breaks, in the order pairing, mirror, reference, offsets. If either body does not decode or
+ * has a user's schema, or the versions differ, only pairing is checked. Compressed batches need not be open. Without a request, only the rules
  * within the response apply.
  */
 export function checkResponse(
@@ -180,7 +180,8 @@ export function checkResponse(
   const bodies = { api: apiName(apiKey), request: asked, asked, response: fieldAt(response, 'body') }
   if (request) for (const check of [checkPairing, checkVersion]) check(bodies, (breach) => add('pairing', breach))
   const isComparable = !request || (version === request.subject.version && isReadable(asked))
-  if (isComparable && isReadable(bodies.response)) checkBodies(bodies, add)
+  const isOwn = [response, request].some((layout) => layout?.subject.schema?.own)
+  if (isComparable && !isOwn && isReadable(bodies.response)) checkBodies(bodies, add)
   return found.sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
 }
 

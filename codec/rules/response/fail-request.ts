@@ -9,7 +9,7 @@ import { apiHelp } from '../../catalog/help.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import { sampleValue } from '../../edit/samples.ts'
 import { encodeFrame } from '../../frame/encode-frame.ts'
-import { messageOf } from '../../frame/header.ts'
+import { findOwnVersion, messageOf, SIDES } from '../../frame/header.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { valueOfRow } from '../../message/value.ts'
 import { isIdentifyingField, PARTITION_FIELDS, TOPIC_NAME_FIELDS } from '../../schema/identifying-fields.ts'
@@ -92,7 +92,7 @@ export interface FailedResponse {
  * Why a request gets no error: it does not decode, it lists nothing that has an error code, it is a Produce with Acks 0, or
  * its verdict is that brokers close the connection or stay silent.
  */
-export type NoFailure = 'unreadable' | 'nothing-fails' | 'no-acks' | 'no-response'
+export type NoFailure = 'own-schema' | 'unreadable' | 'nothing-fails' | 'no-acks' | 'no-response'
 
 /** A struct of the response that is being built. */
 interface Part {
@@ -122,6 +122,7 @@ export function failRequest(request: Layout, decompressed: readonly Layout[] = [
   const { apiKey, version } = request.subject
   const asked = fieldAt(request, 'body')
   if (apiKey === undefined || version === undefined) return 'unreadable'
+  if (SIDES.some((side) => findOwnVersion({ apiKey, side, version }))) return 'own-schema'
   const predicted = new PredictedErrors(request, decompressed)
   // Brokers read a request with broken records, and reject those.
   const isRead = isReadable(asked) || predicted.reaction?.error !== undefined

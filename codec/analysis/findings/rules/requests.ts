@@ -13,6 +13,7 @@ import type { ScopedFinding } from '../finding.ts'
 import { allClients, failureDraft, type FindingRule, isStormAfter, isWithinMargin } from '../rule.ts'
 import { hasSetting, settingOf } from './settings.ts'
 import { closeOf, endsOf, inFrame, step } from '../evidence.ts'
+import { findOwnVersion } from '../../../frame/header.ts'
 
 export const titleOf = (list: FrameList, frame: number): string =>
   `${apiName(list.apiKey(frame))} v${String(list.version(frame))}`
@@ -66,7 +67,7 @@ export const unsupportedVersion: FindingRule = (context) => {
     // The rest assumes Kafka 4, which neither serves removed versions nor has a controller with ZooKeeper.
     const isOlder = versions.some((all, key) => [...all].some((one) => isBeforeKafka4(key, one)))
     const isFromOlderNode = traitsOf(apiKey).isFromNode === true && isBeforeKafka4(apiKey, version)
-    if (isOlder || isFromOlderNode) return undefined
+    if (isOlder || isFromOlderNode || findOwnVersion({ apiKey, version })) return undefined
     const current = getApi(apiKey)?.brokerVersions ?? null
     // Kafka 4 rejects Produce v0 to v2 but still announces them, because librdkafka looks for them (KAFKA-18659).
     const isRemoved = apiKey === API.Produce && version < 3 && (offered?.maxVersion ?? Infinity) >= 12
