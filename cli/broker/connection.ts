@@ -1,6 +1,18 @@
 /** One connection to a broker, with one request at a time, or as a stream of bytes. */
 import type { Socket } from 'node:net'
-import { API, apiName, decodeFrame, encodeFrame, formatSize, getApi, partOf, plainBytes } from '../../codec/index.ts'
+import {
+  API,
+  apiName,
+  decodeFrame,
+  encodeFrame,
+  findOwnVersion,
+  formatSize,
+  getApi,
+  partOf,
+  plainBytes,
+  SIDES,
+  versionsOf,
+} from '../../codec/index.ts'
 import type { BrokerAddress, LinkListener, SendFailure, StructValue, SupportedApi } from '../../codec/index.ts'
 import { formatBrokerAddress, connectTo, type TlsOptions } from './broker-link.ts'
 import { describeSocketError } from './remarks.ts'
@@ -154,7 +166,10 @@ export class BrokerConnection {
   async call<Body>(apiKey: number, bodyAt: (version: number) => StructValue, signal: AbortSignal): Promise<Body> {
     const supported = (await this.listApis(signal)).find((api) => api.apiKey === apiKey)
     if (!supported) throw new SendError('unreachable', `${this.address} does not support ${apiName(apiKey)}.`)
-    const version = Math.max(0, Math.min(supported.maxVersion, getApi(apiKey)!.versions.hi))
+    const hi = Math.max(0, Math.min(supported.maxVersion, getApi(apiKey)!.versions.hi))
+    // A user's schema can be a draft that this broker does not have.
+    const isKafkas = (version: number): boolean => !SIDES.some((side) => findOwnVersion({ apiKey, side, version }))
+    const version = versionsOf({ lo: Math.max(0, supported.minVersion), hi }).findLast(isKafkas) ?? hi
     return this.#callAt(apiKey, version, bodyAt(version), signal)
   }
 

@@ -12,6 +12,7 @@ import { choiceOption, findMessages, sideOption, toInteger } from '../process/ar
 import { type Arguments, type Command, EXIT, UsageError } from '../process/command.ts'
 import { columns } from '../process/columns.ts'
 import type { Io } from '../process/io.ts'
+import { MESSAGE_SCHEMA_HELP, MESSAGE_SCHEMA_OPTION } from '../schemas/schema-options.ts'
 
 const HELP = `Usage: wirescope diff [OPTIONS] NAME VERSION VERSION
        wirescope diff [OPTIONS] NAME.VERSION NAME.VERSION
@@ -25,6 +26,7 @@ ${columns([
     '-f, --format FORMAT',
     'text (default) or json: [{name, from, to, headerFrom, headerTo,\nchanges: [{path, kind, detail, wire}]}],\nwire is false if the change is not visible in the bytes',
   ],
+  MESSAGE_SCHEMA_HELP,
 ])}
 
 Examples:
@@ -34,7 +36,11 @@ Examples:
 
 export const DIFF: Command = {
   help: HELP,
-  options: { side: { type: 'string' }, format: { type: 'string', short: 'f' } },
+  options: {
+    ...MESSAGE_SCHEMA_OPTION,
+    side: { type: 'string' },
+    format: { type: 'string', short: 'f' },
+  },
   run: diff,
 }
 

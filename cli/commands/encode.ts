@@ -25,6 +25,7 @@ import type { Encoded } from '../encoding/encode-document.ts'
 import { LAYOUTS } from '../encoding/encode-document.ts'
 import { readEncodeOptions } from '../encoding/encode-options.ts'
 import { FrameEncoder } from '../encoding/frame-encoder.ts'
+import { MESSAGE_SCHEMA_HELP, MESSAGE_SCHEMA_OPTION } from '../schemas/schema-options.ts'
 
 const FORMS = ['hex', 'raw', ...BYTE_FORMS.filter((form) => form !== 'hex')] as const
 
@@ -50,6 +51,7 @@ ${columns([
   ],
   ['--client-id TEXT', 'the client id in the header of a request'],
   ['--correlation-id N', 'the correlation id in the header'],
+  MESSAGE_SCHEMA_HELP,
 ])}
 
 Exit status: 0 encoded; 1 a value does not fit (with its path); 2 usage error.
@@ -66,6 +68,7 @@ Windows PowerShell 5.1 breaks raw bytes that are saved with >. Use cmd there.
 export const ENCODE: Command = {
   help: HELP,
   options: {
+    ...MESSAGE_SCHEMA_OPTION,
     api: { type: 'string' },
     version: { type: 'string' },
     side: { type: 'string' },

@@ -5,21 +5,24 @@ import {
   type FieldSchema,
   formatVersions,
   inRange,
-  listApis,
+  listKnownApis,
   listMessages,
   loadDescriptions,
   type MessageSchema,
+  resolveMessage,
   sampleValue,
   schemaToJson,
   toKafkaJson,
   type VersionRange,
   visibleJson,
   type Descriptions,
+  visibleText,
 } from '../../codec/index.ts'
 import { choiceOption, findMessages, flagOption, sideOption, textOption, toInteger } from '../process/arguments.ts'
 import { type Arguments, type Command, EXIT, UsageError } from '../process/command.ts'
 import { columns } from '../process/columns.ts'
 import type { Io } from '../process/io.ts'
+import { MESSAGE_SCHEMA_HELP, MESSAGE_SCHEMA_OPTION } from '../schemas/schema-options.ts'
 
 const SAMPLES = ['example', 'smallest', 'defaults', 'nulls', 'populated'] as const
 
@@ -37,6 +40,7 @@ ${columns([
     '--sample KIND',
     `instead of the schema, print a value of that version as Kafka JSON, for editing\nand encoding: ${SAMPLES.join(', ')}`,
   ],
+  MESSAGE_SCHEMA_HELP,
 ])}
 
 Examples:
@@ -49,6 +53,7 @@ Examples:
 export const SCHEMA: Command = {
   help: HELP,
   options: {
+    ...MESSAGE_SCHEMA_OPTION,
     version: { type: 'string' },
     side: { type: 'string' },
     explain: { type: 'boolean' },
@@ -78,10 +83,10 @@ async function schema(args: Arguments, io: Io): Promise<number> {
     if (sample !== undefined) {
       const json = toKafkaJson(message, version ?? lo, sampleValue(message, version ?? lo, sample))
       await io.write(`${visibleJson(json, 2)}\n`)
-    } else
-      await io.write(
-        `${schemaText(version === undefined ? message : schemaAtVersion(message, version), descriptions)}\n`,
-      )
+    } else {
+      const shown = version === undefined ? message : schemaAtVersion(resolveMessage(message, version).schema, version)
+      await io.write(`${schemaText(shown, descriptions)}\n`)
+    }
   }
   return EXIT.decoded
 }
@@ -107,9 +112,9 @@ function schemaAtVersion(message: MessageSchema, version: number): MessageSchema
 /** APIs with their keys and versions, then all other structures. */
 function listText(): string {
   const versions = (range: VersionRange): string => (range === null ? 'none' : formatVersions(range))
-  const apis = listApis().map(({ apiKey, name, versions: all, flexible }): [string, string] => [
+  const apis = listKnownApis().map(({ apiKey, name, versions: all, flexible, files }): [string, string] => [
     String(apiKey).padStart(3),
-    `${name.padEnd(34)} ${versions(all).padEnd(6)} flexible ${versions(flexible)}`,
+    `${name.padEnd(34)} ${versions(all).padEnd(6)} flexible ${versions(flexible)}${files ? `  ${visibleText(files.map((file) => file.name).join(', '))}` : ''}`,
   ])
   const others = listMessages()
     .filter(({ type }) => type !== 'request' && type !== 'response')

@@ -17,6 +17,7 @@ import { TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from '../input/topic-names.ts'
 import { columns } from '../process/columns.ts'
 import { inspectInputs } from '../listing/inspect-inputs.ts'
 import type { Io } from '../process/io.ts'
+import { MESSAGE_SCHEMA_HELP, MESSAGE_SCHEMA_OPTION } from '../schemas/schema-options.ts'
 
 const HELP = `Usage: wirescope summary [OPTIONS] [FILE | FOLDER | -]...
 
@@ -34,6 +35,7 @@ ${columns([
   KEYLOG_HELP,
   ...TOPIC_NAME_HELP,
   ['--color WHEN', 'auto, always or never'],
+  MESSAGE_SCHEMA_HELP,
 ])}
 
 Exit status: 0 summarised; 1 --fail-on has failed, or truncated or unreadable input; 2 wrong usage.
@@ -47,6 +49,7 @@ Examples:
 export const SUMMARY: Command = {
   help: HELP,
   options: {
+    ...MESSAGE_SCHEMA_OPTION,
     ...KEYLOG_OPTION,
     ...TOPIC_NAME_OPTIONS,
     format: { type: 'string', short: 'f' },

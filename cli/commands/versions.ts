@@ -24,6 +24,7 @@ import { KEYLOG_HELP, KEYLOG_OPTION } from '../input/input-options.ts'
 import { columns } from '../process/columns.ts'
 import type { Io } from '../process/io.ts'
 import { inspectInputs } from '../listing/inspect-inputs.ts'
+import { MESSAGE_SCHEMA_HELP, MESSAGE_SCHEMA_OPTION } from '../schemas/schema-options.ts'
 
 const HELP = `Usage: wirescope versions [OPTIONS] [FILE | FOLDER | -]...
 
@@ -35,6 +36,7 @@ ${columns([
   ['--release RELEASE', 'such as 4.0.0, or 4.0 for its last patch; by default the newest'],
   ['-f, --format FORMAT', 'text (default) or json'],
   KEYLOG_HELP,
+  MESSAGE_SCHEMA_HELP,
 ])}
 
 Exit status: 0 listed; 1 the input is truncated, unreadable or has no requests; 2 usage error.
@@ -46,7 +48,12 @@ Examples:
 
 export const VERSIONS: Command = {
   help: HELP,
-  options: { ...KEYLOG_OPTION, release: { type: 'string' }, format: { type: 'string', short: 'f' } },
+  options: {
+    ...MESSAGE_SCHEMA_OPTION,
+    ...KEYLOG_OPTION,
+    release: { type: 'string' },
+    format: { type: 'string', short: 'f' },
+  },
   run: printVersions,
 }
 

@@ -82,6 +82,7 @@ function describeFrame(
     apiName: (apiKey !== undefined ? getApi(apiKey)?.name : schema?.name) ?? null,
     version: version ?? null,
     headerVersion: hasHeader ? (headerVersion ?? null) : null,
+    ...(schema?.own && { schemaFile: schema.own.file }),
     ...(isPart(diagnosis.spec) && { part: labelOfFormat(diagnosis.spec.format) }),
     confidence: found.sure && !found.isTextGuessed && !isGuessedPart ? 'certain' : 'could be',
     ...(found.line !== undefined && { line: found.line }),

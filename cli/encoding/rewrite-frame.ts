@@ -6,6 +6,7 @@ import {
   getApi,
   InputError,
   int32At,
+  inRange,
   isBroken,
   isVersionRefusal,
   type Layout,
@@ -78,7 +79,7 @@ async function convert(
 ): Promise<{ frame: LoggedDocument; notes: string[] }> {
   const refusal = (reason: string): InputError => new InputError(`${label} cannot become v${version}: ${reason}.`)
   const api = getApi(frame.apiKey)
-  if (!api || frame.version > api.versions.hi) throw refusal('its API or version is not known')
+  if (!api || !inRange(api.versions, frame.version)) throw refusal('its API or version is not known')
   checkVersion(api, version)
   if (frame.isIncomplete === true || !isWellFormed(frame)) throw refusal('it is incomplete or malformed')
   // A broker refuses every version of ApiVersions in the same form.

@@ -4,7 +4,7 @@ import {
   type ApiInfo,
   getApi,
   getMessage,
-  listApis,
+  listKnownApis,
   listMessages,
   messageOf,
   type MessageSchema,
@@ -109,7 +109,7 @@ export function findApi(name: string): { readonly api: ApiInfo; readonly side?: 
 /** Names that contain the text, or begin with the same letters. */
 function suggestion(name: string): string {
   const lower = name.toLowerCase()
-  const near = listApis()
+  const near = listKnownApis()
     .map((api) => api.name)
     .filter((known) => known.toLowerCase().includes(lower) || known.toLowerCase().startsWith(lower.slice(0, 4)))
   return near.length === 0 || lower.length < 3

@@ -1,6 +1,7 @@
 /** The type of a `wirescope` command, and the exit statuses and usage error that all commands share. */
 import type { ParseArgsConfig } from 'node:util'
 import type { Io } from './io.ts'
+import type { SchemaFile } from '../../codec/index.ts'
 
 /** Thrown for wrong usage; the message says what is wrong. The exit status is 2. */
 export class UsageError extends Error {}
@@ -39,4 +40,13 @@ export interface Command {
 export interface Arguments {
   readonly values: Readonly<Record<string, string | boolean | readonly string[] | undefined>>
   readonly positionals: readonly string[]
+  /** What `--schemas` names, for a command that has this option. */
+  readonly schemas?: { readonly values: readonly SchemaFile[]; readonly messages: UsedMessages }
+}
+
+export interface UsedMessages {
+  /** The message schemas that decide a version. */
+  readonly files: readonly SchemaFile[]
+  readonly hasBadFile: boolean
+  readonly hasSoundFile: boolean
 }

@@ -68,7 +68,7 @@ function unpack(file: SchemaFile): SchemaFile[] {
 async function readFile({ path, ...found }: FoundFile, io: Io): Promise<SchemaFile> {
   if (found.skipReason !== undefined) return { name: path, text: '', ...found }
   try {
-    return { ...(await readSchemaFile(path, io.chunks(path))), ...found }
+    return { ...(await readSchemaFile(path, io.chunks(path, true))), ...found }
   } catch (error) {
     if (found.isInFolder !== true || !(error instanceof InputError || error instanceof UsageError)) throw error
     return { name: path, text: '', ...found, skipReason: toSkipReason(error) }

@@ -45,6 +45,8 @@ export class SchemaSupply {
     public schemas: Schemas,
     readonly registry: Registry | undefined,
     readonly io: Pick<Io, 'note'>,
+    /** The message schemas in use, which the page needs too. */
+    private readonly messageFiles: readonly SchemaFile[] = [],
   ) {
     this.#files = new Map(files.map((file) => [file.name, file]))
   }
@@ -74,7 +76,7 @@ export class SchemaSupply {
   /** Gives the page the schemas, so that it never calls the registry itself. */
   readonly routes: Routes = {
     'GET /live/schemas': (response) => {
-      const body = { files: [...this.#files.values()], canGrow: this.registry !== undefined }
+      const body = { files: [...this.messageFiles, ...this.#files.values()], canGrow: this.registry !== undefined }
       response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(body))
     },
   }

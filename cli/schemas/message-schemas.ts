@@ -1,0 +1,19 @@
+/** Puts the message schemas of `--schemas` into use, and says what they decide. */
+import { formatSchemaProblems, loadMessageCompiler, type SchemaFile, setOwnCatalog } from '../../codec/index.ts'
+import type { UsedMessages } from '../process/command.ts'
+
+export async function useMessageSchemas(
+  files: readonly SchemaFile[],
+): Promise<UsedMessages & { readonly notes: string[] }> {
+  if (files.length === 0) return { files, notes: [], hasBadFile: false, hasSoundFile: false }
+  const { compileMessages, describeUnused, describeUsed } = await loadMessageCompiler()
+  const compiled = compileMessages(files)
+  const { catalog, used, unused, problems } = compiled
+  setOwnCatalog(catalog)
+  return {
+    files: used.map(({ source }) => source),
+    notes: [...formatSchemaProblems(problems), ...describeUsed(compiled), describeUnused(compiled) ?? []].flat(),
+    hasBadFile: problems.some(({ severity }) => severity === 'error'),
+    hasSoundFile: used.length + unused.length > 0,
+  }
+}
