@@ -1,6 +1,7 @@
 /** The entry point: hydrates the prerendered HTML, or renders from scratch if the URL asks for other content. */
 import { StrictMode, type ReactNode } from 'react'
 import { createRoot, hydrateRoot } from 'react-dom/client'
+import { getOwnCatalog } from '../codec/index.ts'
 import { startSchemas } from './features/schemas/start-schemas.ts'
 import { startBroker } from './features/send/broker-client.ts'
 import { providePageDescriptions, type PageDescriptions } from './text/use-descriptions.ts'
@@ -73,10 +74,12 @@ function start(): void {
   const isPrerendered = container.firstElementChild !== null && !('other' in document.documentElement.dataset)
   // The decoder's HTML names the worker's scripts too, so the worker can start while the page is hydrated.
   if (isPrerendered && route.page === 'paste') preparePasteWorker()
-  if (isPrerendered) void Promise.resolve(PAGES[route.page].preload?.()).then(() => hydrate(container, site))
-  // A link can select a field that only its schema gives.
-  else if (schemas) void schemas.finally(() => createRoot(container).render(site))
-  else createRoot(container).render(site)
+  const render = (): void => createRoot(container).render(site)
+  if (!isPrerendered && !schemas) return render()
+  // A link can select a field that only its schema gives, and the HTML has Kafka's messages.
+  void Promise.allSettled([schemas, isPrerendered && PAGES[route.page].preload?.()]).then(() =>
+    isPrerendered && !getOwnCatalog() ? hydrate(container, site) : render(),
+  )
 }
 
 /** Chrome's translator wraps texts in `font` elements. Others only change the language. */

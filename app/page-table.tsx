@@ -4,7 +4,7 @@ import { ApiPage } from './pages/api/api-page.tsx'
 import { preloadParts } from './pages/conversation/lazy-parts.ts'
 import { UnknownPage } from './pages/unknown/unknown-page.tsx'
 import { asPage, lazyPart, type LazyPart } from './ui/lazy-part.tsx'
-import { returnBorrowedSchemas, consumeLinkedSchemas } from './features/schemas/start-schemas.ts'
+import { prepareSchemas, returnBorrowedSchemas, consumeLinkedSchemas } from './features/schemas/start-schemas.ts'
 import { routeOf } from './routing/route-of.ts'
 import { navigationHooks, pageLoaders, type Visit } from './routing/router.ts'
 
@@ -70,3 +70,4 @@ export const PAGES: Readonly<Record<Visit['route']['page'], ComponentType<PagePr
 for (const [name, Page] of Object.entries(PAGES)) pageLoaders.set(name, Page.preload)
 navigationHooks.onFrontPage = () => void returnBorrowedSchemas()
 navigationHooks.prepareUrl = consumeLinkedSchemas
+navigationHooks.prepareVisit = prepareSchemas

@@ -1,6 +1,8 @@
 /** Saves one document of one tab while it changes. Each state that is saved, or named in a history entry, gets a key. */
 import { onFlushWrites } from '../ui/flush-writes.ts'
 import { newId, type SaveResult, type StoredDocuments, type StoredInfo } from './stored-documents.ts'
+import type { SchemaFile } from '../../codec/index.ts'
+import { toKeptSchemas } from './own-files.ts'
 
 /** How long a document has to stay unchanged before it is written. */
 const DEBOUNCE_MS = 500
@@ -18,6 +20,8 @@ export interface Draft {
   readonly parts: readonly unknown[]
   /** Whether it needs a record. If not, it is saved only to continue an earlier record. */
   readonly isNeeded: boolean
+  /** The user's message schemas that decide its frames. They are among the parts too. */
+  readonly files?: readonly SchemaFile[]
   readonly snapshot: () => DocumentSnapshot
 }
 
@@ -113,9 +117,9 @@ export class Autosave {
 
   async #write(unsaved: Unsaved): Promise<void> {
     const { content, ...info } = unsaved.draft.snapshot()
-    const name = this.#name(unsaved)
+    const [name, schemas] = [this.#name(unsaved), toKeptSchemas(unsaved.draft.files ?? [])]
     const result = await this.documents.add(
-      { ...info, ...name, document: this.document, changedAt: Date.now() },
+      { ...info, ...name, ...(schemas && { schemas }), document: this.document, changedAt: Date.now() },
       content,
     )
     unsaved.writing = undefined

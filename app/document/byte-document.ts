@@ -20,6 +20,7 @@ import {
   followElements,
   type FrameSpec,
   type Layout,
+  getOwnCatalog,
   type PrintedPart,
   type Range,
   sameBytes,
@@ -215,6 +216,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     return before ? hold(before, typing!.path, content) : content
   })
   let { schemas } = schemaStore.getState()
+  let catalog = getOwnCatalog()
   /** Increases when the bytes are replaced, so that edits that were started before are dropped. */
   let epoch = 0
   const knownSteps = new KnownSteps()
@@ -434,9 +436,11 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       restore({ ...source(), bytes })
     },
     applySchemas(topics = document.topics) {
-      if (schemas === schemaStore.getState().schemas && topics === document.topics) return
+      if (schemas === schemaStore.getState().schemas && topics === document.topics && catalog === getOwnCatalog())
+        return
       Object.assign(document, { topics })
       schemas = schemaStore.getState().schemas
+      catalog = getOwnCatalog()
       store.setState({ layout: decoded(source()).layout })
       rows.refresh()
     },

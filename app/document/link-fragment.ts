@@ -112,3 +112,6 @@ function inflateBounded(compressed: Uint8Array): Uint8Array | string {
   }
   return plain
 }
+
+/** After it, a link has its schemas. */
+export const SCHEMA_MARK = '&schemas='

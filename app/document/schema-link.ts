@@ -1,9 +1,7 @@
 /** Schemas in a link: `&schemas=` at the end of the fragment, then their JSON in the versioned format of edited bytes. */
-import { utf8Encode } from '../../codec/index.ts'
+import { messageOfShape, utf8Encode } from '../../codec/index.ts'
 import { listSchemaUses, schemaStore, type WithLayouts } from './schema-store.ts'
-import { encodeFragment } from './link-fragment.ts'
-
-export const SCHEMA_MARK = '&schemas='
+import { encodeFragment, SCHEMA_MARK } from './link-fragment.ts'
 
 export interface LinkedSchemas {
   readonly files: readonly string[]
@@ -18,7 +16,11 @@ export function linkSchemas(states: readonly WithLayouts[]): LinkedSchemas {
   const { sources } = schemaStore.getState()
   const uses = states.flatMap(listSchemaUses).filter(({ files }) => files.length > 0)
   const names = new Set(uses.flatMap(({ files }) => files.map((name) => name.replace(/#\d+$/, ''))))
-  const files = sources.files.filter(({ name }) => names.has(name))
+  const ofMessages = states.flatMap(({ layout }) =>
+    layout.tape.shapes.flatMap((shape) => messageOfShape(shape)?.schema.own?.files ?? []),
+  )
+  const files = [...sources.files.filter(({ name }) => names.has(name)), ...new Set(ofMessages)]
+  for (const { name } of ofMessages) names.add(name)
   const chosen = uses.filter(({ isChosen }) => isChosen)
   const bindings = new Map(
     chosen.map(({ target, files: [file], message, isGuess }) => [target, { target, file, message, isGuess }]),

@@ -1,4 +1,5 @@
 /** The schemas with which all documents decode keys and values. app/features/schemas/ fills it. */
+import type { ReactNode } from 'react'
 import { createStore } from 'zustand/vanilla'
 import { NO_SCHEMAS, type Layout, type Schemas, type SchemaSources } from '../../codec/index.ts'
 import { viewStore } from '../ui/view-store.ts'
@@ -9,6 +10,8 @@ interface SchemaState {
   readonly schemas: Schemas
   /** The ids and topics that the dialog offers a choice for, such as `id:12` and `value:orders`. */
   readonly targets: readonly string[]
+  /** Names the user's message schema above a frame. It comes with the code for such schemas. */
+  readonly ownSchemaLine?: ReactNode
 }
 
 export const schemaStore = createStore<SchemaState>()(() => ({

@@ -8,6 +8,7 @@
  * Only what exists elsewhere expires or is evicted: copies of files first, then what has no edits.
  */
 import { sumOf } from '../../codec/index.ts'
+import type { KeptSchemas } from './own-files.ts'
 
 /** How long a document without edits is stored after its last change. */
 export const RETENTION_MS = 30 * 24 * 60 * 60 * 1000
@@ -42,6 +43,8 @@ export interface StoredInfo {
   readonly isMasked?: boolean
   /** Whether it is only there for a reload, because it has no edits. */
   readonly isUnlisted?: boolean
+  /** The user's message schemas that decide its frames. */
+  readonly schemas?: KeptSchemas | undefined
 }
 
 /** Metadata as it was stored. It may come from another release, so only the id can be relied on. */

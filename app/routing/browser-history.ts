@@ -7,6 +7,7 @@ import type { StateName } from '../document/autosave.ts'
 import type { StoredTopicNames } from '../document/topic-names.ts'
 import { onFlushWrites } from '../ui/flush-writes.ts'
 import type { RecordRef } from '../workers/conversation/record-list.ts'
+import type { KeptSchemas } from '../document/own-files.ts'
 
 /** Its property names must not change. One with another version is ignored. */
 export interface ShownState extends StateName {
@@ -37,6 +38,8 @@ export interface HistoryEntry {
   readonly isLookUp?: boolean
   /** What is typed into the page's calculators, by their first parameter. */
   readonly calculators?: Readonly<Record<string, Readonly<Partial<Record<string, string>>>>>
+  /** The message schemas that came with the document's link. */
+  readonly schemas?: KeptSchemas | undefined
   /** The filter of the table of pasted records. */
   readonly recordFilter?: string
   /** The open record of the exchange or batch that the URL names. */

@@ -147,14 +147,33 @@ function resolveRoute(): Visit['route'] {
   return { page: 'api', api }
 }
 
-function startVisit(handover: Handover = {}): void {
+/** What is known of a visit before its route is resolved. */
+export type Arrival = Pick<Visit, 'document' | 'isReturn' | 'handover'>
+
+/** That of the visit which the URL belongs to. The last page can still be shown while that visit is prepared. */
+let latestId = 0
+
+/** Shows the page of the current URL anew. */
+export function startVisit(handover: Handover = {}): void {
   cancelScrollRestore()
-  const left = current
-  current = { id: current.id + 1, ...resolveDocument(true), route: resolveRoute(), handover }
-  if (current.document !== left.document) viewStore.getState().showSecrets(false)
-  if (current.route.page === 'front') navigationHooks.onFrontPage?.()
-  for (const listener of listeners) listener()
+  const [id, arrival] = [++latestId, { ...resolveDocument(true), handover }]
+  const show = (): void => {
+    if (id !== latestId) return
+    const left = current
+    current = { id, ...arrival, route: resolveRoute() }
+    if (current.document !== left.document) viewStore.getState().showSecrets(false)
+    if (current.route.page === 'front') navigationHooks.onFrontPage?.()
+    for (const listener of listeners) listener()
+  }
+  const preparing = navigationHooks.prepareVisit?.(arrival)
+  if (preparing) void preparing.finally(show)
+  else show()
 }
+
+export const currentVisit = (): Visit => current
+
+/** For the first visit, once the user's own APIs are known. */
+export const resolveRouteAgain = (): Visit => (current = { ...current, route: resolveRoute() })
 
 /** The loader of each page's code. The page table fills this map, because pages are a layer above. */
 export const pageLoaders = new Map<string, (() => Promise<unknown>) | undefined>()
@@ -164,6 +183,8 @@ export const navigationHooks: {
   onFrontPage?: () => void
   /** May remove its own part from a URL that the browser has changed. The page waits for the promise. */
   prepareUrl?: () => Promise<void> | undefined
+  /** Called before the route of a visit is resolved. The visit waits for the promise. */
+  prepareVisit?: (arrival: Arrival) => Promise<void> | undefined
 } = {}
 
 /** Loads a page's code. Once it resolves, navigating there shows the page at once, or why it cannot be loaded. */
@@ -182,21 +203,22 @@ export function navigate(to: string, handover?: Handover): void {
 
 /** Writes the state of a page into its URL; does nothing if another page is shown by now. */
 export function replacePageUrl(visit: Visit, search: string, hash: string, entry?: HistoryEntry): void {
-  if (visit.id === current.id) replaceUrl({ search: withPresent(search, readPresent()), hash }, entry)
+  if (visit.id === latestId) replaceUrl({ search: withPresent(search, readPresent()), hash }, entry)
 }
 
 /** The same for the history entry alone. */
 export function replaceEntry(visit: Visit, entry: HistoryEntry): void {
-  if (visit.id === current.id) replaceUrl({}, entry)
+  if (visit.id === latestId) replaceUrl({}, entry)
 }
 
 /** Writes the state of a page as a new entry of the history for the same document. */
 export function pushPageUrl(visit: Visit, search: string, hash: string, entry?: HistoryEntry): void {
-  if (visit.id !== current.id) return
+  if (visit.id !== latestId) return
   pushUrl(Object.assign(new URL(currentUrl().href), { search, hash }).href, {
     ...entry,
     document: visit.document,
     shown: currentEntry()?.shown,
+    schemas: currentEntry()?.schemas,
   })
 }
 

@@ -1,5 +1,13 @@
 /** What the version stepper says about each version: its group in the menu, its release, and what it changed. */
-import { type ApiInfo, bytesDiffer, capitalise, describeLifetime, getMessage } from '../../codec/index.ts'
+import {
+  type ApiInfo,
+  bytesDiffer,
+  capitalise,
+  describeLifetime,
+  findOwnVersion,
+  getMessage,
+  SIDES,
+} from '../../codec/index.ts'
 import { changesInShort } from './version-changes.ts'
 
 export interface VersionGroup {
@@ -19,7 +27,13 @@ export function groupVersions(api: ApiInfo): VersionGroup[] {
   return groups
 }
 
+const OWN_TITLE = 'Your schema'
+
+const isOwn = (apiKey: number, version: number): boolean =>
+  SIDES.some((side) => findOwnVersion({ apiKey, side, version }))
+
 function groupTitle({ apiKey, brokerVersions, flexible }: ApiInfo, version: number): string {
+  if (isOwn(apiKey, version)) return OWN_TITLE
   if (brokerVersions !== null && version >= brokerVersions.lo && version <= brokerVersions.hi)
     return flexible !== null && version >= flexible.lo ? 'Flexible' : 'Not flexible'
   const removal = /removed in ([\d.]+)$/.exec(shortLifetime(apiKey, version))?.[1]
@@ -32,6 +46,7 @@ const shortLifetime = (apiKey: number, version: number): string =>
 
 /** `Kafka 4.1`, or `Kafka 0.11.0, removed in 4.0`. */
 export function describeRelease({ apiKey }: ApiInfo, version: number): string {
+  if (isOwn(apiKey, version)) return OWN_TITLE
   const lifetime = shortLifetime(apiKey, version).replace(/^since /, '')
   return /^\d/.test(lifetime) ? `Kafka ${lifetime}` : capitalise(lifetime)
 }

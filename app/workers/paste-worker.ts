@@ -1,6 +1,6 @@
 /** Reads pasted text and diagnoses frames in a worker, so that neither blocks the page. */
 import { expose, wrap, type Endpoint } from 'comlink'
-import type { InputForm, Range, SchemaSources } from '../../codec/index.ts'
+import { type InputForm, installMessageFiles, type Range, type SchemaSources } from '../../codec/index.ts'
 import { diagnoseFrame, holdsFrame, readBytes, readInput, readText } from './engine.ts'
 import { markWords } from './pasted-words.ts'
 import type { InputResult } from './paste-types.ts'
@@ -19,7 +19,7 @@ function createApi(page: Endpoint) {
     if (typeof input === 'string') return markWords(input, await readText(input, { form, part }, step, schemas), pasted)
     return readInput(new Uint8Array(await input.arrayBuffer()), form, step, schemas)
   }
-  return { read, readBytes, holdsFrame, diagnoseFrame }
+  return { read, readBytes, holdsFrame, diagnoseFrame, installMessageFiles }
 }
 
 export type PasteApi = ReturnType<typeof createApi>

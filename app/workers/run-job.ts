@@ -32,6 +32,7 @@ async function run<T>(job: (api: Remote<PasteApi>) => Promise<T>, { signal, onSt
   idle = idle.filter(({ isClosed }) => !isClosed)
   const client = idle.pop() ?? startPasteWorker()
   client.onUpdate = onStep
+  client.sendCatalog()
   runningJobs++
   try {
     return await client.call(job, signal)

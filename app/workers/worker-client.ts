@@ -1,6 +1,7 @@
 /** The one way to call a worker: Comlink, with calls that reject when the worker fails or is closed. */
 import { expose, wrap, type Remote } from 'comlink'
 import { workerError } from '../ui/load-code.ts'
+import { type installMessageFiles, getOwnCatalog, type OwnCatalog } from '../../codec/index.ts'
 
 /** The worker was closed before it had finished. */
 export class Stopped extends Error {}
@@ -12,6 +13,8 @@ export class WorkerClient<Api, Update = never> {
   readonly #remote: Remote<Api>
   readonly #pending = new Set<(error: Error) => void>()
   #error: Error | undefined
+  #catalog: OwnCatalog | undefined
+  #installing: Promise<void> | undefined
 
   constructor(worker: Worker) {
     this.#worker = worker
@@ -26,6 +29,20 @@ export class WorkerClient<Api, Update = never> {
     return this.#error !== undefined
   }
 
+  /** Whether the worker has the message schemas that the page has now. */
+  get hasCatalog(): boolean {
+    return this.#catalog === getOwnCatalog()
+  }
+
+  /** Gives it those schemas. Later calls wait for that. */
+  sendCatalog(this: WorkerClient<{ installMessageFiles: typeof installMessageFiles }, Update>): void {
+    if (this.hasCatalog) return
+    const files = (this.#catalog = getOwnCatalog())?.apis.flatMap((api) => api.files!) ?? []
+    this.#installing = this.call((remote) => remote.installMessageFiles(files)).catch((error: unknown) =>
+      this.close(error as Error),
+    )
+  }
+
   /**
    * Calls the worker. Aborting `signal` terminates the worker, because synchronous work cannot be interrupted
    * otherwise.
@@ -37,9 +54,8 @@ export class WorkerClient<Api, Update = never> {
     signal?.addEventListener('abort', stop)
     return new Promise<T>((resolve, reject) => {
       this.#pending.add(reject)
-      send(this.#remote)
-        .finally(() => this.#pending.delete(reject))
-        .then(resolve, reject)
+      const sending = this.#installing?.then(() => send(this.#remote)) ?? send(this.#remote)
+      sending.finally(() => this.#pending.delete(reject)).then(resolve, reject)
     }).finally(() => signal?.removeEventListener('abort', stop))
   }
 

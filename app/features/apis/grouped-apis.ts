@@ -1,5 +1,5 @@
 /** The APIs grouped by purpose, in the catalog's order of groups, and by API key inside a group. */
-import { getApi, GROUPS, listApis, type ApiInfo } from '../../../codec/index.ts'
+import { getApi, GROUPS, listApis, type ApiInfo, getOwnCatalog, perCatalog } from '../../../codec/index.ts'
 
 export interface ListedApiGroup {
   readonly id: string
@@ -13,11 +13,10 @@ export interface ListedApiGroup {
  */
 const CONNECTING = ['ApiVersions', 'Metadata', 'SaslHandshake', 'SaslAuthenticate']
 
-let groups: readonly ListedApiGroup[] | undefined
-
-/** All groups that hold an API; made once. */
-export const groupedApis = (): readonly ListedApiGroup[] =>
-  (groups ??= [
+/** All groups that hold an API. */
+export const groupedApis = perCatalog((): readonly ListedApiGroup[] =>
+  [
+    { id: 'own', title: 'Your schemas', apis: getOwnCatalog()?.apis.filter(({ group }) => group === 'own') ?? [] },
     { id: 'connecting', title: 'Connecting', apis: CONNECTING.map((name) => getApi(name)!) },
     ...GROUPS.map(({ id, title }) => ({
       id,
@@ -26,4 +25,5 @@ export const groupedApis = (): readonly ListedApiGroup[] =>
         .filter((api) => api.group === id && !CONNECTING.includes(api.name))
         .sort((a, b) => a.apiKey - b.apiKey),
     })),
-  ].filter(({ apis }) => apis.length > 0))
+  ].filter(({ apis }) => apis.length > 0),
+)

@@ -59,6 +59,11 @@ export class Conversation {
     return this.#client
   }
 
+  /** False if the user's message schemas have changed since the frames were read. */
+  get hasCatalog(): boolean {
+    return this.#client?.hasCatalog !== false
+  }
+
   /** Reads files in place of what is open. */
   open(files: readonly File[], { frames, ...view }: FirstView & Partial<Pick<OpenConversation, 'frames'>>): void {
     const { filter, selected, tab = 'overview', follow = '', finding = '', findingStep = 1 } = view
@@ -79,14 +84,14 @@ export class Conversation {
 
   /** Opens the frames of a paste. They replace those of an earlier paste in the same worker, and the filter stays. */
   openPaste(frames: readonly FoundFrame[], firstFilter = ''): void {
-    if (!this.#isOpen || this.#client?.isClosed === true) this.#begin({ filter: firstFilter }, null)
+    if (!this.#isOpen || this.#client?.isClosed === true || !this.hasCatalog) this.#begin({ filter: firstFilter }, null)
     this.#seen.clear()
     this.#client!.call((host) => host.openPaste(frames, this.store.getState().filter)).catch(this.#fail)
   }
 
   /** Shows the frames of a tap in place of what is open. If they are open already, it reconnects and keeps them. */
   openTap(tap: TapEndpoint, filter: string, tab: CaptureTab = 'overview'): void {
-    if (!this.store.getState().isLive) this.#begin({ isLive: true, filter, tab }, null)
+    if (!this.store.getState().isLive || !this.hasCatalog) this.#begin({ isLive: true, filter, tab }, null)
     this.#send((reader) => reader.connect(tap, filter))
   }
 
@@ -329,6 +334,7 @@ export class Conversation {
       if ('rows' in update) this.#showResponse(update.rows)
       if ('state' in update && first !== null) this.#selectIfListed(first, record)
     }
+    this.#client!.sendCatalog()
     const sendSchemas = (): void => this.#send((reader) => reader.setSchemas(schemaStore.getState().sources))
     if (schemaStore.getState().sources.files.length > 0) sendSchemas()
     this.#stopSchemas = schemaStore.subscribe((now, before) => now.sources === before.sources || sendSchemas())

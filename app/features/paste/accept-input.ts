@@ -3,7 +3,6 @@ import { looksLikeSchema } from '../../../codec/index.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
 import type { openFiles } from '../conversation/open-files.ts'
-import { addPastedSchema } from '../schemas/accept-schemas.ts'
 
 /** Binary data up to this size is put into the box as hex, where it can be edited. */
 export const MAX_HEX_TEXT_BYTES = 1 << 20
@@ -26,6 +25,7 @@ export async function acceptInput(
 }
 
 export async function acceptSchema(text: string): Promise<void> {
+  const { addPastedSchema } = await loadCode(() => import('../schemas/accept-schemas.ts'), 'The schema reader')
   const refusal = await addPastedSchema(text)
   if (refusal !== undefined) warn(refusal)
 }

@@ -16,6 +16,7 @@ schemaStore.subscribe((now, before) => {
 export function activate(paste: Paste): void {
   const follow = (): void => activePaste.setState({ paste, text: paste.state.text })
   stopFollowing?.()
+  paste.followCatalog()
   stopFollowing = paste.store.subscribe(follow)
   follow()
 }

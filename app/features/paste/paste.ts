@@ -11,7 +11,7 @@
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import type { InputForm, Range } from '../../../codec/index.ts'
+import { type InputForm, getOwnCatalog, type Range } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import type { DocumentToken } from '../../document/document-token.ts'
 import { createHistory, type UndoHistory } from '../../document/history.ts'
@@ -125,6 +125,7 @@ export class Paste {
     revision: 0,
   }))
   readonly #steps = createHistory()
+  #catalog = getOwnCatalog()
   /** Without `setState`: only the methods write. */
   readonly store: Omit<StoreApi<PasteState>, 'setState'> = this.#store
   readonly history: UndoHistory = {
@@ -254,6 +255,17 @@ export class Paste {
     const { found, text } = this.state
     const isOpen = (frame: FoundFrame): boolean => (!frame.sure || !!frame.foreign) && !this.documents.isEdited(frame)
     if (text !== '' && found?.frames.every(isOpen)) this.#read()
+  }
+
+  /** Reads the text again if the user's message schemas have changed. Edited frames are only decoded again. */
+  followCatalog(): void {
+    const { found, text, file } = this.state
+    if (this.#catalog === getOwnCatalog()) return
+    this.#catalog = getOwnCatalog()
+    const documents = found?.frames.flatMap((frame) => this.documents.find(frame) ?? []) ?? []
+    for (const document of documents) document.applySchemas()
+    const hasEdits = found?.frames.some((frame) => this.documents.isEdited(frame))
+    if ((text !== '' || file) && !hasEdits) this.#read()
   }
 
   /** Shows another frame, or the error message with the index `selectedError` in its place. */

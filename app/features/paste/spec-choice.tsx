@@ -7,9 +7,9 @@ import {
   headerVersionOf,
   isOfMessage,
   isPart,
-  listApis,
   listFormats,
   type Format,
+  listKnownApis,
   type Side,
   UNRECOGNISED_FORMAT,
   type VersionRange,
@@ -78,7 +78,7 @@ function withinApi(choices: SpecChoices): SpecChoices {
 }
 
 export const ApiOptions = () =>
-  listApis().map(({ apiKey, name }) => (
+  listKnownApis().map(({ apiKey, name }) => (
     <option key={apiKey} translate="no" value={apiKey}>
       {name} ({apiKey})
     </option>

@@ -1,6 +1,7 @@
 /** Finds the schemas among dropped or chosen files, and adds them. Apart from pasted schemas, so that the file reader loads on demand. */
 import {
   InputError,
+  isMessageSchema,
   isSchemaFileName,
   loadSchemas,
   looksLikeSchema,
@@ -16,6 +17,7 @@ import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
 import { addAndReport } from './accept-schemas.ts'
 import { isStandIn } from '../../workers/unreadable-file.ts'
+import { addMessages } from './accept-messages.ts'
 
 const HEAD_BYTES = 1 << 14
 const CHUNK_BYTES = 1 << 20
@@ -36,8 +38,9 @@ export async function acceptSchemaFiles(files: readonly File[]): Promise<File[]>
   // In a folder with any schema, every JSON file counts as a schema file.
   const isSchema = (file: File, i: number): boolean =>
     marks[i]! || (pathOf(file).includes('/') && !isStandIn(file) && isSchemaFileName(file.name))
-  await addSchemaFiles(files.filter(isSchema))
-  return files.filter((file, i) => !isSchema(file, i))
+  const others = files.filter((file, i) => !isSchema(file, i))
+  await addSchemaFiles(files.filter(isSchema), others.length > 0)
+  return others
 }
 
 async function* chunksOf(file: File): AsyncGenerator<Uint8Array> {
@@ -45,7 +48,7 @@ async function* chunksOf(file: File): AsyncGenerator<Uint8Array> {
     yield new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer())
 }
 
-export async function addSchemaFiles(given: readonly File[]): Promise<void> {
+export async function addSchemaFiles(given: readonly File[], hasOtherFiles = false): Promise<void> {
   const files = given.filter((file) => !/\/(?:\.|node_modules\/)/.test(pathOf(file)))
   if (files.length === 0) warn('The folder has no .avsc, .proto or .json file.')
   if (files.length > MAX_SCHEMA_FILES) {
@@ -64,7 +67,10 @@ export async function addSchemaFiles(given: readonly File[]): Promise<void> {
       else warn(error.message)
     }
   }
-  if (read.length > 0) await addAndReport(await loadCode(() => emptySkippedFiles(read), 'The schema reader'))
+  const messages = read.filter(({ text }) => isMessageSchema(text))
+  const values = read.filter((file) => !messages.includes(file))
+  if (values.length > 0) await addAndReport(await loadCode(() => emptySkippedFiles(values), 'The schema reader'))
+  if (messages.length > 0) await addMessages(messages, hasOtherFiles)
 }
 
 /**

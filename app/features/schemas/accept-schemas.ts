@@ -2,6 +2,7 @@
 import {
   formatSchemaProblem,
   formatSchemaProblems,
+  isMessageSchema,
   loadSchemas,
   type SchemaFile,
   visibleText,
@@ -10,9 +11,11 @@ import { schemaStore, showSchemaDialog } from '../../document/schema-store.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { say, warn } from '../../ui/messages.ts'
 import { loadSchemaLibrary } from './start-schemas.ts'
+import { addPastedMessage } from './accept-messages.ts'
 
 /** Adds a pasted schema. Resolves to an error message if it is refused. */
 export async function addPastedSchema(text: string): Promise<string | undefined> {
+  if (isMessageSchema(text)) return addPastedMessage(text)
   const { files } = schemaStore.getState().sources
   const isJson = /^\s*(?:(?:```|~~~).*\s*)?["[{]/.test(text)
   const stem = (isJson ? /"name\\?"\s*:\s*\\?"([\w.]{1,60})/ : /\bmessage\s+(\w{1,60})/).exec(text)?.[1] ?? 'schema'

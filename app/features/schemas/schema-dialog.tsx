@@ -16,6 +16,8 @@ import { FileButton } from '../../ui/file-button.tsx'
 import { chooseSchema, isOfFile, originOf, removeFiles } from './schema-library.ts'
 import { addSchemaFiles } from './accept-schema-files.ts'
 import { addPastedSchema } from './accept-schemas.ts'
+import { MessageFiles } from './message-files.tsx'
+import { messageSchemas } from './message-library.ts'
 import './schema-dialog.css'
 
 export function SchemaDialog({ onClose }: { readonly onClose: () => void }) {
@@ -23,10 +25,12 @@ export function SchemaDialog({ onClose }: { readonly onClose: () => void }) {
     <Dialog title="Schemas" onClose={onClose}>
       <div className="schemas">
         <p>
-          Drop <code>.avsc</code> or <code>.proto</code> files, a registry’s JSON response, or a folder anywhere on the
-          page. They stay in this browser, and no registry is called.
+          Drop <code>.avsc</code> or <code>.proto</code> files, a registry’s JSON response, schemas of requests and
+          responses in Kafka’s JSON format, or a folder anywhere on the page. They stay in this browser, and no registry
+          is called.
         </p>
         <AddForm />
+        <MessageFiles onLeave={onClose} />
         <Choices />
         <Files />
       </div>
@@ -139,6 +143,8 @@ function Files() {
   const title = useRef<HTMLHeadingElement>(null)
   const names = sources.files.filter(({ skipReason }) => skipReason === undefined).map(({ name }) => name)
   const errors = schemas.problems.filter(({ severity }) => severity === 'error')
+  const hasMessages = useStore(messageSchemas, ({ stored, ofCli, kept }) => [stored, ofCli, kept].flat().length > 0)
+  if (hasMessages && sources.files.length === 0) return null
   const remove = (removed: readonly string[]): void => {
     title.current?.focus()
     void removeFiles(removed)
@@ -147,7 +153,7 @@ function Files() {
     <section>
       <header>
         <h3 ref={title} tabIndex={-1}>
-          {names.length === 0 ? 'No files yet' : 'Files'}
+          {hasMessages ? 'Keys and values' : names.length === 0 ? 'No files yet' : 'Files'}
         </h3>
         {names.length > 1 && <Button onClick={() => remove(sources.files.map(({ name }) => name))}>Remove all</Button>}
       </header>

@@ -2,7 +2,8 @@
  * Adds, chooses and removes schemas. The user's own are remembered by the browser. Those of a link, a sample or the CLI
  * are borrowed: they last as long as the tab, and never replace what is remembered.
  */
-import { loadSchemas, type SchemaBinding, type SchemaFile, utf8Decode } from '../../../codec/index.ts'
+import { createElement } from 'react'
+import { isMessageSchema, loadSchemas, type SchemaBinding, type SchemaFile, utf8Decode } from '../../../codec/index.ts'
 import { schemaStore } from '../../document/schema-store.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
@@ -11,14 +12,13 @@ import { fetchFromCli } from '../conversation/tap-token.ts'
 import { activePaste } from '../paste/active-paste.ts'
 import { decodeFragment } from '../../document/link-fragment.ts'
 import { areGivenFor, markGivenFor } from './given-for-paste.ts'
-import {
-  EMPTY_SET,
-  parseSchemaSet,
-  readSchemaSet,
-  SCHEMAS_KEY,
-  type SchemaSet,
-  writeSchemaSet,
-} from './stored-schemas.ts'
+import { EMPTY_SET, parseSchemaSet, readSchemaSet, type SchemaSet, writeSchemaSet } from './stored-schemas.ts'
+import { currentVisit, resolveRouteAgain } from '../../routing/router.ts'
+import { forgetIfUnused, keepLinked, prepareVisit } from './message-library.ts'
+import { OwnSchemaLine } from './own-schema-line.tsx'
+import { SCHEMAS_KEY } from './schema-keys.ts'
+
+export { prepareVisit }
 
 /** How often a tap is polled for new schemas from its registry. */
 const POLL_MS = 2000
@@ -26,6 +26,8 @@ const POLL_MS = 2000
 let own = readSchemaSet('localStorage')
 let borrowed = { ...readSchemaSet('sessionStorage') }
 let compiling = Promise.resolve()
+
+schemaStore.setState({ ownSchemaLine: createElement(OwnSchemaLine) })
 
 activePaste.subscribe((now, before) => {
   if (now.text !== before.text && areGivenFor(now.text) !== areGivenFor(before.text)) void compile()
@@ -44,13 +46,22 @@ export const isOfFile = (schema: string, file: string): boolean => schema === fi
 
 export const originOf = (file: string): SchemaSet['origin'] => (has(borrowed, file) ? borrowed.origin : undefined)
 
+/** Prepares the first visit. `borrowing` brings the schemas of its link or of the CLI. */
+export async function start(borrowing = compile()): Promise<void> {
+  await borrowing
+  await prepareVisit(currentVisit())
+  resolveRouteAgain()
+  void forgetIfUnused()
+}
+
 export function compile(): Promise<void> {
   const work = async (): Promise<void> => {
-    const files = [...borrowed.files, ...own.files.filter(({ name }) => !has(borrowed, name))]
+    const ofValues = borrowed.files.filter(({ text }) => !isMessageSchema(text))
+    const files = [...ofValues, ...own.files.filter(({ name }) => !has(borrowed, name))]
     const sources = {
       files,
       bindings: [...own.bindings, ...borrowed.bindings],
-      areRemembered: borrowed.files.length === 0 && !areGivenFor(activePaste.getState().text),
+      areRemembered: ofValues.length === 0 && !areGivenFor(activePaste.getState().text),
     }
     if (files.length + schemaStore.getState().sources.files.length === 0) return
     schemaStore.setState({ sources, schemas: await loadCode(() => loadSchemas(sources), 'The schema reader') })
@@ -137,8 +148,10 @@ export function chooseSchema(target: string, schema?: Omit<SchemaBinding, 'targe
 export function borrowFromLink(fragment: string): Promise<void> {
   const blocks = decodeFragment(fragment)
   const set = typeof blocks !== 'string' && blocks.request ? parseSchemaSet(utf8Decode(blocks.request)) : undefined
-  if (!set) warn('The schemas in this link are truncated or corrupt, so its keys and values are shown without them.')
-  return borrow({ ...(set ?? EMPTY_SET), origin: 'link' })
+  if (!set) warn('The schemas in this link are truncated or corrupt, so its frames are shown without them.')
+  const { files, bindings } = set ?? EMPTY_SET
+  keepLinked(files.filter(({ text }) => isMessageSchema(text)))
+  return borrow({ files: files.filter(({ text }) => !isMessageSchema(text)), bindings, origin: 'link' })
 }
 
 /** Borrows the schemas of `wirescope serve` or `tap`. If that is not running, the request for frames reports it. */

@@ -1,11 +1,16 @@
 /** Loads the schema library only when there are schemas, so that other visits do not download its code. */
 import { schemaStore } from '../../document/schema-store.ts'
 import { loadCode } from '../../ui/load-code.ts'
-import { SCHEMA_MARK } from '../../document/schema-link.ts'
-import { readSchemaSet } from './stored-schemas.ts'
-import { currentUrl, replaceUrl } from '../../routing/browser-history.ts'
+import { SCHEMA_MARK } from '../../document/link-fragment.ts'
+import { hasEntry, MESSAGE_SCHEMAS_KEY, SCHEMAS_KEY } from './schema-keys.ts'
+import { currentEntry, currentUrl, replaceUrl } from '../../routing/browser-history.ts'
+import type { Arrival } from '../../routing/router.ts'
+import type * as Library from './schema-library.ts'
 
-export const loadSchemaLibrary = () => loadCode(() => import('./schema-library.ts'), 'The schema reader')
+let loaded: typeof Library | undefined
+
+export const loadSchemaLibrary = async () =>
+  (loaded = await loadCode(() => import('./schema-library.ts'), 'The schema reader'))
 
 /** Moves the schemas of a link out of the URL, before a page reads the rest of it. Resolves when they are in use. */
 export function consumeLinkedSchemas(): Promise<void> | undefined {
@@ -15,20 +20,24 @@ export function consumeLinkedSchemas(): Promise<void> | undefined {
   return loadSchemaLibrary().then((library) => library.borrowFromLink(fragment))
 }
 
-const hasStoredSchemas = (): boolean =>
-  readSchemaSet('localStorage').files.length + readSchemaSet('sessionStorage').files.length > 0
+const mayHaveMessages = (): boolean => hasEntry(MESSAGE_SCHEMAS_KEY) === true || currentEntry()?.schemas !== undefined
+
+/** Gives a visit its message schemas. Another tab may have added the first. */
+export function prepareSchemas(arrival: Arrival): Promise<void> | undefined {
+  if (loaded) return loaded.prepareVisit(arrival)
+  return mayHaveMessages() ? loadSchemaLibrary().then((library) => library.prepareVisit(arrival)) : undefined
+}
 
 /**
  * Loads the schemas of the CLI, the link or the storage when the page starts. Undefined if there is nothing to wait
  * for.
  */
 export function startSchemas(): Promise<void> | undefined {
-  if (/[?&](?:serve|live|schemas)\b/.test(currentUrl().search))
-    return loadSchemaLibrary().then((library) => library.borrowFromCli())
-  return (
-    consumeLinkedSchemas() ??
-    (hasStoredSchemas() ? loadSchemaLibrary().then((library) => library.compile()) : undefined)
-  )
+  const isOfCli = /[?&](?:serve|live|schemas)\b/.test(currentUrl().search)
+  const linked = isOfCli ? undefined : consumeLinkedSchemas()
+  const hasStored = hasEntry(SCHEMAS_KEY) || hasEntry(SCHEMAS_KEY, 'sessionStorage')
+  if (!isOfCli && !linked && !hasStored && !mayHaveMessages()) return undefined
+  return loadSchemaLibrary().then((library) => library.start(isOfCli ? library.borrowFromCli() : linked))
 }
 
 /** Drops the schemas of a link or a sample, because their ids mean other schemas in the user's own traffic. */

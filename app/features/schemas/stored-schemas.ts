@@ -1,7 +1,6 @@
 /** Reads and writes schemas as JSON. Storage and links can contain anything, so the JSON is validated. */
 import { parseSchemaSources, type SchemaSources } from '../../../codec/index.ts'
-
-export const SCHEMAS_KEY = 'wirescope.schemas.1'
+import { SCHEMAS_KEY, type StorageName } from './schema-keys.ts'
 
 export interface SchemaSet extends Required<Pick<SchemaSources, 'files' | 'bindings'>> {
   /** Where borrowed schemas come from; undefined for the user's own. */
@@ -14,8 +13,6 @@ export function parseSchemaSet(json: string): SchemaSet | undefined {
   const set: SchemaSet | undefined = parseSchemaSources(json)
   return set && { files: set.files, bindings: set.bindings, origin: set.origin }
 }
-
-type StorageName = 'localStorage' | 'sessionStorage'
 
 export function readSchemaSet(storage: StorageName): SchemaSet {
   try {

@@ -2,7 +2,7 @@
  * The part of the search index that loads lazily: the fields of all messages, the error codes, and the descriptions.
  */
 import {
-  getMessage,
+  getKafkaMessage,
   listApis,
   loadDescriptions,
   loadExplainer,
@@ -64,7 +64,7 @@ async function makeIndex(): Promise<SearchIndex> {
   return {
     fields: listApis()
       .flatMap((api) =>
-        SIDES.flatMap((side) => fieldsOf(api, side, getMessage(api[side]).fields, 'body', api.versions)),
+        SIDES.flatMap((side) => fieldsOf(api, side, getKafkaMessage(api[side]).fields, 'body', api.versions)),
       )
       // The search shows the first of several fields with one name, so those of the API's default version come first.
       .sort((a, b) => Number(isNotInDefaultVersion(a)) - Number(isNotInDefaultVersion(b))),
@@ -83,7 +83,7 @@ function fieldsOf(
   parent: string,
   parentVersions: ApiInfo['versions'],
 ): IndexedField[] {
-  const { commonStructs } = getMessage(api[side])
+  const { commonStructs } = getKafkaMessage(api[side])
   return fields.flatMap((field): IndexedField[] => {
     const lo = Math.max(parentVersions.lo, field.versions?.lo ?? 0)
     const hi = Math.min(parentVersions.hi, field.versions?.hi ?? parentVersions.hi)

@@ -162,7 +162,7 @@ function referencesFor(query: string): Ranked[] {
     /^(.*?)(?: v(\d+))?(?: (reference|fields|grammar|versions|errors))?$/.exec(query.trim().toLowerCase()) ?? []
   const whole = getApi(normalize(query))
   const api = whole ?? getApi(normalize(name))
-  if (!api) return []
+  if (!api || api.group === 'own') return []
   const hasVersion = Number(version) >= api.versions.lo && Number(version) <= api.versions.hi
   const href = apiReferenceHref(
     api.name,

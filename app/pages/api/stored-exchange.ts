@@ -15,6 +15,7 @@ import { say } from '../../ui/messages.ts'
 import { loadApiErrors } from '../../viewer/editors/named-values.ts'
 import { type EditorExchange, mapSides } from './exchange.ts'
 import type { OldExchange } from './old-exchange.ts'
+import { listOwnFiles } from '../../document/own-files.ts'
 
 const FORMAT_VERSION = 2
 
@@ -62,8 +63,10 @@ function createDraft(exchange: EditorExchange): Draft {
   const held = { formatVersion: FORMAT_VERSION, version: exchange.version(), filling, opened, ...frames } as const
   const isError = exchange.isError() || undefined
   const isTooLargeForUrl = sumOf(SIDES, (side) => frames[side]?.bytes.length ?? 0) > MAX_URL_BYTES
+  const files = listOwnFiles([states.request, states.response])
   return {
-    parts: [held.version, filling, opened, ...SIDES.flatMap((side) => listParts(states[side]))],
+    parts: [held.version, filling, opened, ...files, ...SIDES.flatMap((side) => listParts(states[side]))],
+    files,
     isNeeded: isTooLargeForUrl || SIDES.some((side) => states[side].unedited),
     snapshot: () =>
       writeExchange(exchange.api, { ...held, isError, ...writeTopicNames(exchange.request.topics?.names) }),

@@ -44,7 +44,10 @@ export function beginExchange(visit: Visit): EditorExchange {
   if (route.page !== 'api') throw new RangeError('This URL does not name an API')
   const [{ api }, arrival] = [route, readArrival(visit)]
   const known = openExchanges.find(arrival)
-  if (known?.api === api) return known
+  if (known?.api.apiKey === api.apiKey) {
+    known.followCatalog()
+    return known
+  }
   const query = new URLSearchParams(currentUrl().search)
   const shownSide = SIDES.find((side) => side === query.get('side')) ?? (query.has('at') ? 'request' : undefined)
   const isImported = query.get('values') === 'imported' || SIDES.some((side) => handover[side])

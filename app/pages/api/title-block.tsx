@@ -48,13 +48,15 @@ export function TitleBlock({ api }: { readonly api: ApiInfo }) {
       </h1>
       <div className="title-summary">
         <p>{summary}</p>{' '}
-        <a
-          className="text-button"
-          href={apiReferenceHref(api.name, version === defaultVersion(api) ? undefined : `v${version}`)}
-          title={`The reference of ${api.name}`}
-        >
-          About
-        </a>
+        {api.group !== 'own' && (
+          <a
+            className="text-button"
+            href={apiReferenceHref(api.name, version === defaultVersion(api) ? undefined : `v${version}`)}
+            title={`The reference of ${api.name}`}
+          >
+            About
+          </a>
+        )}
       </div>
       <VersionStepper api={api} />
       <div className="title-foot">

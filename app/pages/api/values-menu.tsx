@@ -48,6 +48,7 @@ function useValuesLabel(): { readonly kind: SampleKind | 'error' | 'yours'; read
 const NO_FAILURE_TEXTS: Readonly<Record<NoFailure, string>> = {
   unreadable: 'The request does not decode, so the response is unchanged. Fix the request first.',
   'nothing-fails': 'The request lists nothing that can fail, so the response is unchanged. Add to its arrays first.',
+  'own-schema': 'With your own schema, a broker’s errors are not known.',
   'no-acks': 'With Acks 0, a broker would close the connection instead, so the response is unchanged.',
   'no-response': 'Brokers send no response to this request, as its verdict says, so the response is unchanged.',
 }

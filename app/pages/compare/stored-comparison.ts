@@ -9,6 +9,7 @@ import { readTopicNames, type StoredTopicNames, writeTopicNames } from '../../do
 import { loadSetAsideCodecs } from '../../features/compare/convert-frame.ts'
 import { COMPARE_HREF } from '../../routing/router.ts'
 import { type ComparisonModel, type Slot, SLOTS } from './comparison.ts'
+import { listOwnFiles } from '../../document/own-files.ts'
 
 const FORMAT_VERSION = 1
 
@@ -41,8 +42,10 @@ function createDraft({ store, topicNames }: ComparisonModel): Draft {
     return state ? { slot, state } : []
   })
   const edited = sides.filter(({ state }) => state.unedited).map(({ slot }) => slot.toUpperCase())
+  const files = listOwnFiles(sides.map(({ state }) => state))
   return {
-    parts: sides.flatMap(({ slot, state }) => [slot, ...listParts(state)]),
+    parts: [...files, ...sides.flatMap(({ slot, state }) => [slot, ...listParts(state)])],
+    files,
     isNeeded: edited.length > 0 || sumOf(sides, ({ state }) => state.bytes.length) > MAX_LINK_BYTES / 2,
     snapshot() {
       const writer = new FrameWriter()

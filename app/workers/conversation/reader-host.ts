@@ -2,6 +2,7 @@
 import type { FoundFrame } from '../paste-types.ts'
 import { ConversationReader } from './conversation-reader.ts'
 import type { ConversationReply } from './types.ts'
+import { installMessageFiles } from '../../../codec/index.ts'
 
 /** The page keeps its old rows for at most this long, so that typing does not make the list flicker. */
 const MAX_HOLD_MS = 300
@@ -10,6 +11,7 @@ type Emit = (reply: ConversationReply) => void
 
 export class ReaderHost {
   reader: ConversationReader
+  readonly installMessageFiles = installMessageFiles
 
   constructor(private readonly emit: Emit) {
     this.reader = this.#createReader(emit)

@@ -1,11 +1,24 @@
 /** The message schema of one side as Kafka's JSON, in place of the grid. */
-import { type CSSProperties, type KeyboardEvent, Fragment, useLayoutEffect, useMemo, useRef } from 'react'
+import {
+  type CSSProperties,
+  type KeyboardEvent,
+  Fragment,
+  Suspense,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
+import { useStore } from 'zustand'
 import {
   type FieldSchema,
   formatQuantity,
+  getKafkaMessage,
   getMessage,
   type Layout,
   type MessageSchema,
+  resolveMessage,
   schemaLines,
   schemaToJson,
   type Side,
@@ -18,7 +31,15 @@ import { copyAndSay } from '../../../ui/copy-text.ts'
 import { say } from '../../../ui/messages.ts'
 import { Phrase } from '../../../ui/phrase.tsx'
 import { showRows } from '../../../ui/show-rows.ts'
+import { loadSchemaLibrary } from '../../../features/schemas/start-schemas.ts'
+import { lazyPart } from '../../../ui/lazy-part.tsx'
+import { closeDraft, schemaDrafts, writeDraft } from './schema-drafts.ts'
 import './schema-panel.css'
+
+const SchemaEditor = lazyPart(
+  async () => (await Promise.all([import('./schema-editor.tsx'), loadSchemaLibrary()]))[0].SchemaEditor,
+  'The schema editor',
+)
 
 /** The field names from the message down to `row`, which link a row to its schema field. Empty for header rows. */
 export function fieldNames(layout: Layout, row: number): string[] {
@@ -76,8 +97,10 @@ export function pathOfNames(
  */
 export function SchemaPanel({ side }: { readonly side: Side }) {
   const { api, [side]: document } = useExchange()
-  const schema = getMessage(api[side])
   const version = useVersion()
+  const { schema } = resolveMessage(getMessage(api[side]), version)
+  const draft = useStore(schemaDrafts, ({ texts }) => texts.get(schema.name))
+  const [isOpening, setOpening] = useState(false)
   const descriptions = useDescriptions()
   const layout = useDocument(document, (state) => state.layout)
   const selected = useSelection((state) => (state.selected?.document === document.id ? state.selected.path : null))
@@ -112,17 +135,51 @@ export function SchemaPanel({ side }: { readonly side: Side }) {
   }
   const firstField = lines.findIndex(({ text, path }) => isField(text, path))
   const tabStop = lines.findIndex(({ text, path }) => isField(text, path) && path?.join('.') === chosen)
-  const { lo, hi } = api.versions
+  const { lo, hi } = schema.validVersions!
+  // A file can decide other versions than this one, and has its comments.
+  const original = getMessage(api[side]).source ?? schemaToJson(getKafkaMessage(api[side]), about)
+  const editButton = useRef<HTMLButtonElement>(null)
+  useEffect(() => {
+    if (draft === undefined && schemaDrafts.getState().closed === schema.name) editButton.current?.focus()
+    const timer = setTimeout(() => schemaDrafts.setState({ closed: undefined }))
+    return () => clearTimeout(timer)
+  }, [draft, schema.name])
+  const edit = (): void => {
+    setOpening(true)
+    writeDraft(schema.name, original)
+  }
+  const name = schema.own?.file ?? `${schema.name}.json`
+
+  if (draft !== undefined)
+    return (
+      <section className="schema-panel" aria-label={`Message schema of ${schema.name}`}>
+        <div className="schema-head">
+          <code>{name}</code>
+          <span />
+          {draft === original && (
+            <button type="button" onClick={() => closeDraft(schema.name)}>
+              Close
+            </button>
+          )}
+        </div>
+        <Suspense>
+          <SchemaEditor side={side} text={draft} original={original} hasFocus={isOpening} />
+        </Suspense>
+      </section>
+    )
 
   return (
     <section className="schema-panel" aria-label={`Message schema of ${schema.name}`}>
       <div className="schema-head">
-        <code>{schema.name}.json</code>
+        <code>{name}</code>
         <Phrase as="span">
           {formatQuantity(fieldCount(schema), 'field')}, {lo === hi ? `version ${lo}` : `versions ${lo} to ${hi}`}
         </Phrase>
         <button type="button" onClick={() => void copyAndSay('The schema', schemaToJson(schema, about))}>
           Copy schema
+        </button>
+        <button ref={editButton} type="button" onClick={edit}>
+          Edit
         </button>
       </div>
       <div ref={list} className="schema-lines" tabIndex={firstField < 0 ? 0 : undefined} onKeyDown={walk}>
@@ -153,7 +210,9 @@ export function SchemaPanel({ side }: { readonly side: Side }) {
           )
         })}
       </div>
-      <p className="schema-note">The fields and versions come from Kafka. Wirescope adds its own “about” texts.</p>
+      {!schema.own && (
+        <p className="schema-note">The fields and versions come from Kafka. Wirescope adds its own “about” texts.</p>
+      )}
     </section>
   )
 }

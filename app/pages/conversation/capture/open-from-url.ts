@@ -36,7 +36,7 @@ export async function openFromUrl({ document, isReturn, handover }: Visit, signa
 /** Shows the place that the URL names. Files that are open already are not read again. */
 export function showFiles(files: readonly File[], isReturn: boolean, frames?: readonly FoundFrame[]): void {
   const view = readViewFromUrl()
-  if (captureConversation.store.getState().files === files) returnTo(view, isReturn)
+  if (captureConversation.store.getState().files === files && captureConversation.hasCatalog) returnTo(view, isReturn)
   else captureConversation.open(files, { ...view, frames })
 }
 

@@ -23,6 +23,7 @@ import { countRecords, type FoundFrame, type InputResult } from '../../../worker
 import { writeFrames } from './frames-as-text.ts'
 import { applyEdits, type EditedFrame, isChanged, rescueEdits } from './stored-edits.ts'
 import { MAX_TAB_TEXT_LENGTH, TabText } from './tab-texts.ts'
+import { listOwnFiles } from '../../../document/own-files.ts'
 
 /** Since version 2, a text is a string. Before, it was a Blob, which WebKit's private windows do not store. */
 const VERSION = 2
@@ -82,8 +83,10 @@ function createDraft(paste: Paste): Draft | undefined {
   const frames = (found?.frames ?? []).map((frame): Frame => [frame, paste.documents.find(frame)?.store.getState()])
   const changed = frames.flatMap(([frame, state]) => (state && isChanged(frame, state) ? listParts(state) : []))
   const hasEdits = paste.hasEdits(pasted)
+  const files = listOwnFiles(frames.map(([frame, state]) => state ?? frame))
   return {
-    parts: [text, file, form, part, keeping, ...changed],
+    parts: [text, file, form, part, keeping, ...files, ...changed],
+    files,
     isNeeded: found !== null,
     snapshot() {
       const view = paste.state.found === found ? readView(paste) : pasted

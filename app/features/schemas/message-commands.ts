@@ -1,0 +1,205 @@
+/** What the user does with message schemas: add, edit, go back to Kafka's, and remove. */
+import {
+  formatQuantity,
+  getApi,
+  type MessageCompiler,
+  type SchemaFile,
+  type SchemaProblem,
+  type Side,
+  withCatalog,
+} from '../../../codec/index.ts'
+import { offer } from '../../ui/messages.ts'
+import {
+  hasApi,
+  hasOwnFiles,
+  isEdit,
+  type Layers,
+  listFilesInUse,
+  nameEdit,
+  type StoredFile,
+} from './message-layers.ts'
+import { changeLayers, loadCompiler, messageSchemas, readLayers } from './message-library.ts'
+
+const getCompiler = (): MessageCompiler => messageSchemas.getState().compiler!
+
+const keyOf = (file: SchemaFile): number | undefined => getCompiler().findSubject(file)?.apiKey
+
+const withoutApi = (files: readonly SchemaFile[], apiKey: number): SchemaFile[] =>
+  files.filter((file) => keyOf(file) !== apiKey)
+
+export const isKafkaApi = (apiKey: number): boolean => withCatalog(undefined, () => getApi(apiKey)) !== undefined
+
+/** Makes a change, and offers to take it back. */
+function changeUndoably(change: Partial<Layers>, text: string): void {
+  const { stored, kept, setAside } = readLayers()
+  changeLayers(change)
+  offer(text, { label: 'Undo', run: () => changeLayers({ stored, kept, setAside }) })
+}
+
+export interface Report {
+  readonly text: string
+  readonly problems: readonly SchemaProblem[]
+}
+
+/** Stores the files that decide a version. One replaces a file of its name, and puts an edit of its message out of use. */
+export async function addMessageFiles(given: readonly SchemaFile[]): Promise<Report> {
+  const compiler = await loadCompiler()
+  const files = given.map(({ name, text }) => ({ name, text }))
+  const alone = compiler.compileMessages(files)
+  const sound = files.filter((file) => compiler.findSubject(file) || alone.unused.includes(file))
+  const added = sound.filter((file) => !alone.unused.includes(file))
+  const { stored, kept, setAside } = readLayers()
+  const isOutdated = (file: SchemaFile): boolean => {
+    const { apiKey, side } = compiler.findSubject(file) ?? {}
+    return added.map(compiler.findSubject).some((other) => other?.apiKey === apiKey && other?.side === side)
+  }
+  const others = stored
+    .filter(({ name }) => !sound.some((file) => file.name === name))
+    .map((file): StoredFile => (isOutdated(file) ? { ...file, isOff: true } : file))
+  const isUntouched = (apiKey: number | undefined): boolean => !hasApi(compiler, added, apiKey)
+  // A link's API can need its other file.
+  const isNeeded = (file: SchemaFile): boolean =>
+    !isUntouched(keyOf(file)) && !isOutdated(file) && !isKafkaApi(keyOf(file)!)
+  const lent = kept.filter((file) => isNeeded(file) && !hasApi(compiler, others, keyOf(file)))
+  if (sound.length > 0)
+    changeLayers({
+      stored: [...added, ...lent, ...others],
+      kept: kept.filter((file) => isUntouched(keyOf(file))),
+      setAside: setAside.filter(isUntouched),
+    })
+  const { used = [], problems = [] } = messageSchemas.getState().compiled ?? {}
+  const isOf = (some: readonly SchemaFile[]) => (problem: SchemaProblem) =>
+    some.some(({ name }) => name === problem.file)
+  const refused = alone.problems.filter((problem) => !isOf(sound)(problem))
+  const now = used.filter(({ source }) => added.some(({ name }) => name === source.name))
+  const uses = now.length > 2 ? formatQuantity(now.length, 'message') : now.map(compiler.describeUse).join(' and the ')
+  return {
+    text: [now.length > 0 && `Your schemas now decide the ${uses}.`, compiler.describeUnused(alone)]
+      .filter(Boolean)
+      .join(' '),
+    problems: [...refused, ...problems.filter(isOf(added))],
+  }
+}
+
+export interface Edited {
+  readonly apiKey: number
+  readonly side: Side
+}
+
+const isFileOf = ({ apiKey, side }: Edited, file: SchemaFile): boolean => {
+  const subject = getCompiler().findSubject(file)
+  return subject?.apiKey === apiKey && subject.side === side
+}
+
+/** Changes the files of an API where they come from: those of a link stay with its document. */
+function changeFilesOf(apiKey: number, change: (files: readonly StoredFile[]) => StoredFile[]): Layers {
+  const layers = readLayers()
+  const setAside = layers.setAside.filter((key) => key !== apiKey)
+  return hasOwnFiles(getCompiler(), layers, apiKey)
+    ? { ...layers, setAside, kept: change(layers.kept) }
+    : { ...layers, setAside, stored: change(layers.stored), kept: withoutApi(layers.kept, apiKey) }
+}
+
+export type EditResult =
+  | { readonly error: SchemaProblem }
+  /** Without `apply`, the text decides no version, and none did before. */
+  | {
+      readonly apply?: () => void
+      readonly versions: readonly number[]
+      readonly hasNewLayout: boolean
+      readonly warnings: readonly string[]
+    }
+
+/** What the text would do as the schema of a message. Nothing has changed yet. */
+export async function tryEdit(edited: Edited, text: string): Promise<EditResult> {
+  const compiler = await loadCompiler()
+  const { apiKey, side } = edited
+  const file = { name: nameEdit(getApi(apiKey)![side]), text }
+  const alone = compiler.compileMessages([file])
+  const refuse = (message: string): EditResult => ({ error: { file: file.name, severity: 'error', message } })
+  if (!compiler.findSubject(file) && alone.problems[0]) return { error: alone.problems[0] }
+  if (!isFileOf(edited, file))
+    return refuse(
+      `Here "apiKey" must stay ${apiKey}, and "type" "${side}". To add another API, drop or paste its two schemas.`,
+    )
+  const layers = changeFilesOf(apiKey, (files) => [
+    file,
+    ...files.filter((one) => !(isEdit(one) && isFileOf(edited, one))),
+  ])
+  const { catalog, used, problems } = compiler.compileMessages(listFilesInUse(compiler, layers))
+  const own = problems.filter((problem) => problem.file === file.name)
+  const error = own.find(({ severity }) => severity === 'error')
+  if (error) return { error }
+  const versions = used.find(({ source }) => source.name === file.name)?.versions ?? []
+  if (versions.length === 0 && !isKafkaApi(apiKey)) return refuse('"validVersions" must have a version.')
+  const hasNewLayout = !compiler.hasSameLayouts(edited, catalog)
+  const apply = (): void => changeLayers(layers)
+  return {
+    ...((versions.length > 0 || hasNewLayout) && { apply }),
+    versions,
+    hasNewLayout,
+    warnings: own.map(({ message }) => message),
+  }
+}
+
+/** The file that is in use for a message, if any. */
+const findFileOf = (edited: Edited): SchemaFile | undefined =>
+  messageSchemas.getState().compiled?.used.find(({ apiKey, side }) => apiKey === edited.apiKey && side === edited.side)
+    ?.source
+
+/** Takes back the edit of a message; without one, goes back to Kafka's schema. Undefined if there is nothing to go back to. */
+export function findReset(edited: Edited): (() => void) | undefined {
+  const { compiler } = messageSchemas.getState()
+  if (!compiler) return undefined
+  const { apiKey, side } = edited
+  const edit = listFilesInUse(compiler, readLayers()).find((file) => isEdit(file) && isFileOf(edited, file))
+  if (!edit) return findFileOf(edited) && isKafkaApi(apiKey) ? () => returnToKafka(apiKey) : undefined
+  const layers = changeFilesOf(apiKey, (files) => files.filter(({ name }) => name !== edit.name))
+  const hasEarlier = isKafkaApi(apiKey) || listFilesInUse(compiler, layers).some((file) => isFileOf(edited, file))
+  return hasEarlier ? () => changeUndoably(layers, `The edit of ${getApi(apiKey)![side]} is taken back.`) : undefined
+}
+
+/** The files stay in the schema dialog. Those of a link or of the CLI are only left out for this document. */
+export function returnToKafka(apiKey: number): void {
+  const layers = readLayers()
+  const isBorrowed = hasOwnFiles(getCompiler(), layers, apiKey) || hasApi(getCompiler(), layers.ofCli, apiKey)
+  const stored = layers.stored.map((file): StoredFile => (keyOf(file) === apiKey ? { ...file, isOff: true } : file))
+  const change = isBorrowed ? { setAside: [...layers.setAside, apiKey] } : { stored }
+  changeUndoably(
+    { ...change, kept: withoutApi(layers.kept, apiKey) },
+    `${getApi(apiKey)!.name} has Kafka’s schema again.`,
+  )
+}
+
+/** For a document whose bytes fit only Kafka's schema. */
+export const setAside = (apiKey: number): void => changeLayers({ setAside: [...readLayers().setAside, apiKey] }, false)
+
+/** Lets the files that any other document would get decide an API. */
+export function returnToUsualFiles(apiKey: number): void {
+  const { kept, setAside: keys } = readLayers()
+  changeLayers({ kept: withoutApi(kept, apiKey), setAside: keys.filter((key) => key !== apiKey) })
+}
+
+/** Puts a stored file into use again, in place of any other for its message. */
+export function switchOn(file: SchemaFile): void {
+  const subject = getCompiler().findSubject(file)!
+  const { stored, kept, setAside: keys } = readLayers()
+  const switched = stored.map((one): StoredFile => {
+    if (one.name === file.name) return { ...one, isOff: undefined }
+    // An edit lies over the file that it began from.
+    return isFileOf(subject, one) && (isEdit(one) || !isEdit(file)) ? { ...one, isOff: true } : one
+  })
+  changeLayers({
+    stored: switched,
+    kept: withoutApi(kept, subject.apiKey),
+    setAside: keys.filter((key) => key !== subject.apiKey),
+  })
+}
+
+export function removeMessageFiles(removed: readonly SchemaFile[]): void {
+  const { stored, kept } = readLayers()
+  const stays = (file: SchemaFile): boolean =>
+    !removed.some(({ name, text }) => file.name === name && file.text === text)
+  const what = removed.length === 1 ? removed[0]!.name : formatQuantity(removed.length, 'message schema')
+  changeUndoably({ stored: stored.filter(stays), kept: kept.filter(stays) }, `Removed ${what}`)
+}

@@ -1,0 +1,212 @@
+/** The user's own message schemas: editing one, adding files, and what links and stored documents keep of them. */
+import { readFileSync } from 'node:fs'
+import { basename } from 'node:path'
+import { type Browser, expect, type Page } from '@playwright/test'
+import { expectHex, expectValue, hex, openApi, showSide, showView, tree, type } from '../support/editor.ts'
+import { causes, paste, verdict } from '../support/paste.ts'
+import { freshTest as test } from '../support/shared-tab.ts'
+import { expectStored } from '../support/stored-documents.ts'
+
+const FOLDER = 'codec/testdata/own-schemas'
+const NEW_API = ['Request', 'Response'].map((side) => `${FOLDER}/new-api/ReserveSeats${side}.json`)
+const DRAFT = `${FOLDER}/draft/HeartbeatRequest.json`
+const [RESERVE, RESERVED, HEARTBEAT_V5] = readFileSync(`${FOLDER}/frames.txt`, 'utf8').match(/^[\da-f ]+$/gm)!
+const KAFKA_HEARTBEAT = '00000019 000c 0004 00000009 000473686f70 00 0267 00000001 026d 00 00'
+const ZONE = '{ "name": "Zone", "type": "string", "versions": "4+", "taggedVersions": "4+", "tag": 7 },'
+
+const schemaLine = (page: Page) => page.getByRole('note', { name: 'Schema' }).first()
+const panel = (page: Page) => page.getByRole('region', { name: /^Message schema of \w+Request/ })
+const textBox = (page: Page) => panel(page).getByRole('textbox')
+const press = (page: Page, name: string) => panel(page).getByRole('button', { name, exact: true }).click()
+
+async function editSchema(page: Page, from: string | RegExp, to: string): Promise<void> {
+  await showView(page, 'Schema')
+  if (!(await textBox(page).isVisible())) await press(page, 'Edit')
+  await textBox(page).fill((await textBox(page).inputValue()).replace(from, to))
+  await press(page, 'Apply')
+}
+
+const widenGeneration = (page: Page) => editSchema(page, /("GenerationId", "type": )"int32"/, '$1"int64"')
+
+async function addFiles(page: Page, files: string[]): Promise<void> {
+  await page.goto('')
+  await page.locator('input[type=file]').first().setInputFiles(files)
+  await expect(page.getByRole('dialog')).toContainText('Requests and responses')
+}
+
+async function share(page: Page): Promise<string> {
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
+  const link = await page.getByRole('textbox', { name: 'Link' }).inputValue()
+  await page.keyboard.press('Escape')
+  return link
+}
+
+async function openFresh(browser: Browser, link: string): Promise<Page> {
+  const page = await browser.newPage()
+  await page.goto(link)
+  return page
+}
+
+test.beforeEach(({ page }) => void page.on('pageerror', (error) => expect(error).toBeUndefined()))
+
+test('adds a tagged field to Heartbeat, sets it, and shares it', async ({ page, browser }) => {
+  await openApi(page, 'Heartbeat', '?v=4&values=example')
+  await editSchema(page, '"fields": [', `"fields": [${ZONE}`)
+  await expect(schemaLine(page)).toContainText('Decoded by your schema HeartbeatRequest.edited.json')
+  await expect(panel(page).getByRole('button', { name: 'Edit' })).toBeFocused()
+  await showView(page, 'Grid')
+  await page.getByRole('button', { name: 'Add Zone' }).click()
+  await type(page, 'request', 'body.Zone', 'eu')
+  await page.keyboard.press('Enter')
+  await expect.poll(() => hex(page, 'request')).toMatch(/010703036575$/)
+
+  const other = await openFresh(browser, await share(page))
+  await expectValue(other, 'request', 'body.Zone', 'eu')
+  await expect(schemaLine(other)).toContainText('this document’s schema')
+  await other.reload()
+  await expectValue(other, 'request', 'body.Zone', 'eu')
+  await other.getByRole('link', { name: 'Reference' }).click()
+  await other.goBack()
+  await expectValue(other, 'request', 'body.Zone', 'eu')
+  await other.goto(new URL('../../api/Heartbeat/?v=4', other.url()).href)
+  await expect(tree(other, 'request')).toBeVisible()
+  await expect(schemaLine(other)).toHaveCount(0)
+  await other.close()
+})
+
+test('names the line of an error, keeps the text, and says if no layout changes', async ({ page }) => {
+  await openApi(page, 'Heartbeat', '?v=4')
+  await editSchema(page, '"int32"', '"int23"')
+  await expect(panel(page).getByRole('alert')).toContainText(/^Line 10: .*GenerationId.*int23/)
+  await page.reload()
+  await expect(textBox(page)).toHaveValue(/int23/)
+  await editSchema(page, /"GenerationId", "type": "int23"/, '"Epoch", "type": "int32"')
+  await expect(panel(page).getByRole('alert')).toContainText('This changes no layout')
+  await expect(schemaLine(page)).toHaveCount(0)
+})
+
+test('keeps the bytes of an edited frame, and asks before its undo steps end', async ({ page }) => {
+  await openApi(page, 'Heartbeat', '?v=4&values=example')
+  await type(page, 'request', 'body.GroupId', 'mine')
+  await page.keyboard.press('Enter')
+  const bytes = await hex(page, 'request')
+  await widenGeneration(page)
+  await expect(panel(page).getByRole('alert')).toContainText('Undo will start anew')
+  await press(page, 'Apply anyway')
+  await expect(causes(page)).toContainText('It fits Kafka’s schema, but not yours')
+  await showView(page, 'Grid')
+  await expectHex(page, 'request', bytes)
+  await schemaLine(page).getByRole('button', { name: 'Use Kafka’s schema' }).click()
+  await expect(verdict(page)).toContainText('Well-formed')
+  await expectHex(page, 'request', bytes)
+  await expectStored(page, [new RegExp(bytes)])
+})
+
+test('a forgotten experiment neither spoils a later paste nor the course', async ({ page }) => {
+  await openApi(page, 'Heartbeat', '?v=4')
+  await widenGeneration(page)
+  await expect(schemaLine(page)).toBeVisible()
+  await paste(page, KAFKA_HEARTBEAT)
+  await expect(schemaLine(page)).toContainText('Decoded by Kafka’s schema, because these bytes fit only that one')
+  await expect(verdict(page)).toContainText('Well-formed')
+  await schemaLine(page).getByRole('button', { name: 'Use my schema' }).click()
+  await expect(causes(page)).toContainText('It fits Kafka’s schema, but not yours')
+  await page.goto('reference/apis/Heartbeat/')
+  await expect(page.getByRole('main')).not.toContainText('INT64')
+})
+
+test('decodes, edits and shares an API of the user’s own', async ({ page, browser }) => {
+  await addFiles(page, NEW_API)
+  await paste(page, `${RESERVE}\n${RESERVED!}`)
+  await expect(page.getByRole('main')).toContainText('ReserveSeats v1')
+  await expect(page.getByRole('main')).toContainText('vip')
+  const linked = await openFresh(browser, await share(page))
+  await expect(linked.getByRole('main')).toContainText('vip')
+  await linked.close()
+
+  await page.goto('api/ReserveSeats/?values=example')
+  await page.setViewportSize({ width: 1920, height: 950 })
+  await expect(page.locator('.sidebar-group', { hasText: 'Your schemas' })).toContainText('ReserveSeats')
+  await showSide(page, 'request')
+  const before = await hex(page, 'request')
+  const seats = await tree(page, 'request').locator('[data-path$=".Row"]').count()
+  await editSchema(page, /("Row", "type": )"int16"/, '$1"int32"')
+  await showView(page, 'Grid')
+  await expect.poll(async () => (await hex(page, 'request')).length).toBe(before.length + 4 * seats)
+  await showView(page, 'Schema')
+  await press(page, 'Edit')
+  await press(page, 'Reset')
+  await showView(page, 'Grid')
+  await expectHex(page, 'request', before)
+
+  await type(page, 'request', 'body.Show', 'galas')
+  const link = await share(page)
+  const embed = await openFresh(browser, link.replace('?', '?embed&'))
+  await expect(embed.getByRole('main')).toContainText('galas')
+  await expect(embed.getByRole('heading')).toContainText('ReserveSeatsRequest.json')
+  await embed.close()
+})
+
+test('a stored document keeps the files that it uses', async ({ page }) => {
+  await addFiles(page, NEW_API)
+  await page.getByRole('link', { name: 'ReserveSeats v0-1 request' }).click()
+  await type(page, 'request', 'body.Show', 'opera')
+  await expectStored(page, [/^ReserveSeats v1/])
+  await page.goto('api/ReserveSeats/?v=0')
+  await schemaLine(page).getByRole('button', { name: 'Schemas' }).click()
+  await page.getByRole('button', { name: 'Remove all' }).click()
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('no API called')
+  const other = await page.context().newPage()
+  await other.goto('')
+  await other.getByRole('link', { name: /ReserveSeats v1/ }).click()
+  await expectValue(other, 'request', 'body.Show', 'opera')
+  await expect(schemaLine(other)).toContainText('this document’s schema')
+})
+
+test('a link’s file wins over a stored one, until its document is left', async ({ page, browser }) => {
+  const sender = await openFresh(browser, new URL('', test.info().project.use.baseURL).href)
+  await addFiles(sender, [DRAFT])
+  await paste(sender, HEARTBEAT_V5!)
+  const link = await share(sender)
+  await sender.close()
+  await openApi(page, 'Heartbeat', '?v=4')
+  await widenGeneration(page)
+  await expect(schemaLine(page)).toContainText('edited')
+  await page.goto(link)
+  await expect(schemaLine(page)).toContainText('this document’s schema HeartbeatRequest.json')
+  await expect(page.getByRole('tree').first()).toContainText('250')
+  await page.keyboard.press('/')
+  await page.getByRole('combobox').first().fill('Heartbeat')
+  await page
+    .getByRole('option', { name: /^12\s*Heartbeat|^Heartbeat/ })
+    .first()
+    .click()
+  await expect(schemaLine(page)).toContainText('your schema HeartbeatRequest.edited.json')
+})
+
+test('refuses each bad file with its cause, and uses the others', async ({ page }) => {
+  const bad = ['open-versions', 'renamed-secret', 'request-alone', 'undeclared-type']
+  await addFiles(page, [DRAFT, ...bad.map((name) => `${FOLDER}/bad/${name}.json`)])
+  for (const name of bad) await expect(page.getByRole('dialog').locator('.is-error', { hasText: name })).toBeVisible()
+  await expect(page.getByRole('link', { name: 'Heartbeat v4-5 request' })).toBeVisible()
+})
+
+test('reads an open capture again when its schemas are added', async ({ page }) => {
+  await page.goto('')
+  await page.locator('input[type=file]').first().setInputFiles(`${FOLDER}/reserve-seats.pcap`)
+  await page.getByRole('tab', { name: /^Frames|^Exchanges/ }).click()
+  await expect(page.getByRole('main')).toContainText('API 9000')
+  const files = NEW_API.map((path) => ({ name: basename(path), text: readFileSync(path, 'utf8') }))
+  const dataTransfer = await page.evaluateHandle((all) => {
+    const transfer = new DataTransfer()
+    for (const { name, text } of all) transfer.items.add(new File([text], name))
+    return transfer
+  }, files)
+  await page.getByRole('main').dispatchEvent('drop', { dataTransfer })
+  await page.getByText('ReserveSeats', { exact: true }).first().click()
+  await expect(schemaLine(page)).toContainText('ReserveSeatsResponse.json')
+  await expect(page.getByRole('tree').first()).toContainText('BookingId')
+  await page.reload()
+  await expect(page.getByRole('tree').first()).toContainText('BookingId')
+})
