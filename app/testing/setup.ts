@@ -1,5 +1,5 @@
 /** Runs before each file of component tests. */
-import { configure } from '@testing-library/react'
+import { cleanup, configure } from '@testing-library/react'
 import { afterAll, beforeEach, expect, vi } from 'vitest'
 import { InThreadWorker } from './in-thread-worker.ts'
 import { watchLooseTexts } from './loose-texts.ts'
@@ -27,3 +27,6 @@ beforeEach(() => {
 
 // A page starts to load other pages' code when it is idle. An import that outlives its test file fails the next one.
 afterAll(() => vi.dynamicImportSettled())
+
+// The files share one document.
+afterAll(cleanup)
