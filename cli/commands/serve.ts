@@ -87,7 +87,7 @@ async function serve(args: Arguments, io: Io): Promise<number> {
       defaultPort: DEFAULT_PORT,
       opensBrowser: flagOption(args, 'open'),
       secret: newSecret(),
-      ...firstPage(files.length > 0, supply.isGiven, broker !== undefined),
+      ...firstPage(files.length > 0, supply.canLend, broker !== undefined),
       routes: { ...supply.routes, ...fileRoutes(files, inputs.topicNames), ...session?.routes },
     })
     io.note('Press Ctrl+C to stop.')

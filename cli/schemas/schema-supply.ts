@@ -55,6 +55,11 @@ export class SchemaSupply {
     return this.#files.size > 0 || this.registry !== undefined
   }
 
+  /** Whether `routes` has anything for the page. */
+  get canLend(): boolean {
+    return this.isGiven || this.messageFiles.length > 0
+  }
+
   /** A bad file among good ones does not stop a command, but shows in its exit status. */
   get status(): number {
     return this.schemas.problems.some(({ severity }) => severity === 'error') ? EXIT.broken : EXIT.decoded

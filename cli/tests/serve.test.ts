@@ -43,6 +43,12 @@ async function serve(args: readonly string[], io: Partial<Io> = {}) {
 }
 
 describe('wirescope serve', () => {
+  it('lends message schemas to a page without files', async () => {
+    const { url, text } = await serve(['--schemas', 'codec/testdata/own-schemas/draft'])
+    expect(url.search).toBe('?schemas')
+    expect(await text('/live/schemas')).toContain('LagMs')
+  })
+
   it('serves the front page on 127.0.0.1 when it has no files', async () => {
     const { url, text } = await serve([])
     expect(url.href).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/$/)
