@@ -46,6 +46,14 @@ it.each([
   expect(await run(...args, ...SCHEMAS)).toMatchObject({ status: 0, out: expect.stringContaining(text) as string })
 })
 
+it('blames nobody for frames that fit only Kafka’s schema', async () => {
+  const { out: schema } = await run('schema', 'ApiVersionsResponse')
+  const file = saved({ name: 'wide.json', text: schema.replace('"int16"', '"int64"') })
+  const { out } = await run('summary', 'public/captures/samples/first-steps.pcap', '--schemas', file)
+  expect(out.replaceAll(/\s+/g, ' ')).toContain("fits Kafka's schema, but not your schema wide.json")
+  expect(out).not.toMatch(/upgrade the|a malformed/)
+})
+
 it('goes on beside bad files with status 1, and stops if there is no other', async () => {
   const bad = ['--schemas', `${OWN_SCHEMAS}/bad`]
   const { out, notes, status } = await run('diff', 'Heartbeat', '4', '5', ...bad, ...SCHEMAS)

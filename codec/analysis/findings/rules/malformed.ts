@@ -94,6 +94,21 @@ function locate({ layout, lead }: Malformation): string | undefined {
     : layout.path(Math.max(0, layout.at(Math.min(lead.start, layout.end(0) - 1))))
 }
 
+/** The frame is sound by Kafka's schema, so neither side is to blame. */
+function draftMisfit({ index, session }: SeenFrame, title: string, mistake: string, file: string): FindingDraft {
+  const what = `The ${title} of ${session.client} fits Kafka's schema, but not your schema ${file}.`
+  return {
+    judge: () => ({
+      severity: 'info',
+      outcome: 'recovered',
+      alike: { ...allClients('had frames that do not fit your schema', applicationOf(session.party)), kind: mistake },
+      what,
+      advice: "Correct that file, or use Kafka's schema.",
+      evidence: [step('A frame does not fit your schema', what, inFrame(index))],
+    }),
+  }
+}
+
 /** `reception` is undefined for a request. */
 function draftMalformed(
   model: ClusterModel,
@@ -149,9 +164,13 @@ export const malformedFrame: FindingRule = ({ list, model, listenerOf, report })
     const { index, bytes } = frame
     const title = `${titleOf(list, index)} ${reception ? 'response' : 'request'}`
     const { id, found } = malformed.identify(index, bytes)
-    report(frame, id, () =>
-      draftMalformed(model, frame, title, id, found ?? malformed.describe(index, bytes), reception),
-    )
+    report(frame, id, () => {
+      const malformation = found ?? malformed.describe(index, bytes)
+      const misfit = malformation.layout.problems.find(({ code }) => code === 'fits-kafka')
+      return misfit
+        ? draftMisfit(frame, title, id, String(misfit.expected))
+        : draftMalformed(model, frame, title, id, malformation, reception)
+    })
   }
   return {
     review: (sight) => findFatalSubscriptions(model, sight),
