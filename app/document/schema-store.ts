@@ -12,6 +12,8 @@ interface SchemaState {
   readonly targets: readonly string[]
   /** Names the user's message schema above a frame. It comes with the code for such schemas. */
   readonly ownSchemaLine?: ReactNode
+  /** The same above the overview of a capture with these APIs. */
+  readonly renderCaptureLine?: (apis: readonly { readonly apiKey: number }[]) => ReactNode
 }
 
 export const schemaStore = createStore<SchemaState>()(() => ({

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { type Browser, expect, type Page } from '@playwright/test'
-import { expectHex, expectValue, hex, openApi, showSide, showView, tree, type } from '../support/editor.ts'
-import { causes, paste, verdict } from '../support/paste.ts'
+import { expectHex, expectValue, hex, more, openApi, showSide, showView, tree, type } from '../support/editor.ts'
+import { box, causes, paste, pressPaste, verdict } from '../support/paste.ts'
 import { freshTest as test } from '../support/shared-tab.ts'
 import { expectStored } from '../support/stored-documents.ts'
 
@@ -107,7 +107,7 @@ test('a forgotten experiment neither spoils a later paste nor the course', async
   await widenGeneration(page)
   await expect(schemaLine(page)).toBeVisible()
   await paste(page, KAFKA_HEARTBEAT)
-  await expect(schemaLine(page)).toContainText('Decoded by Kafka’s schema, because these bytes fit only that one')
+  await expect(schemaLine(page)).toContainText('Decoded by Kafka’s schema, because a frame here fits only that one')
   await expect(verdict(page)).toContainText('Well-formed')
   await schemaLine(page).getByRole('button', { name: 'Use my schema' }).click()
   await expect(causes(page)).toContainText('It fits Kafka’s schema, but not yours')
@@ -143,7 +143,9 @@ test('decodes, edits and shares an API of the user’s own', async ({ page, brow
   const link = await share(page)
   const embed = await openFresh(browser, link.replace('?', '?embed&'))
   await expect(embed.getByRole('main')).toContainText('galas')
-  await expect(embed.getByRole('heading')).toContainText('ReserveSeatsRequest.json')
+  await expect(embed.getByRole('heading', { level: 1 })).toContainText('ReserveSeatsRequest.json')
+  await embed.goto((await embed.getByRole('link', { name: /Open in Wirescope/ }).getAttribute('href'))!)
+  await expectValue(embed, 'request', 'body.Show', 'galas')
   await embed.close()
 })
 
@@ -185,6 +187,63 @@ test('a link’s file wins over a stored one, until its document is left', async
   await expect(schemaLine(page)).toContainText('your schema HeartbeatRequest.edited.json')
 })
 
+test('leaves a version that only the user’s schema has, and keeps what is switched off', async ({ page }) => {
+  await openApi(page, 'Heartbeat', '?v=4')
+  await editSchema(page, '"0-4"', '"0-5"')
+  await expect(page).toHaveURL(/v=5/)
+  await showView(page, 'Grid')
+  await type(page, 'request', 'body.GroupId', 'mine')
+  await page.keyboard.press('Enter')
+  await schemaLine(page).getByRole('button', { name: 'Use Kafka’s schema' }).click()
+  await expect(page.getByRole('main')).toContainText('This schema has no v5')
+  await expectStored(page, [/^Heartbeat v5/])
+  await expect(schemaLine(page)).toHaveCount(0)
+  await showView(page, 'Schema')
+  await expect(schemaLine(page)).toContainText('Switched off: HeartbeatRequest.edited.json')
+  await widenGeneration(page)
+  await schemaLine(page).getByRole('button', { name: 'Schemas' }).click()
+  await page.getByRole('button', { name: 'Use earlier/HeartbeatRequest.edited.json' }).click()
+  await expect(page.getByRole('link', { name: 'Heartbeat v5 request' })).toBeVisible()
+})
+
+test('an edit of a link’s schema is the user’s own', async ({ page, browser }) => {
+  await openApi(page, 'Heartbeat', '?v=4')
+  await widenGeneration(page)
+  await expect(schemaLine(page)).toBeVisible()
+  const other = await openFresh(browser, await share(page))
+  await editSchema(other, '"fields": [', `"fields": [${ZONE}`)
+  await expect(schemaLine(other)).toContainText('your schema')
+  await other.goto(new URL('../../api/Heartbeat/?v=4&values=example', other.url()).href)
+  await expect(tree(other, 'request')).toContainText(/int64[^]*Zone/)
+  await other.close()
+})
+
+test('each text of a paste finds its own schema', async ({ page }) => {
+  await openApi(page, 'Heartbeat', '?v=4')
+  await widenGeneration(page)
+  await expect(schemaLine(page)).toBeVisible()
+  await showView(page, 'Grid')
+  const mine = await hex(page, 'request')
+  await paste(page, KAFKA_HEARTBEAT)
+  await expect(schemaLine(page)).toContainText('Decoded by Kafka’s schema')
+  await box(page).press('ControlOrMeta+a')
+  await pressPaste(page, mine)
+  await expect(schemaLine(page)).toContainText('Decoded by your schema')
+  await expect(verdict(page)).toContainText('Well-formed')
+  await page.getByRole('button', { name: /^Undo/ }).first().click()
+  await expect(schemaLine(page)).toContainText('Decoded by Kafka’s schema')
+  await expect(verdict(page)).toContainText('Well-formed')
+})
+
+test('Compare shows the fields that the user’s version adds', async ({ page }) => {
+  await addFiles(page, [DRAFT])
+  await page.goto('api/Heartbeat/?v=5&values=example')
+  await more(page, 'Compare with', 'Another version')
+  await expect(page.getByRole('heading', { level: 1, name: 'Compare' })).toBeVisible()
+  await expect(page.getByRole('main')).toContainText('LagMs')
+  await expect(page.getByRole('main')).not.toContainText('do not show')
+})
+
 test('refuses each bad file with its cause, and uses the others', async ({ page }) => {
   const bad = ['open-versions', 'renamed-secret', 'request-alone', 'undeclared-type']
   await addFiles(page, [DRAFT, ...bad.map((name) => `${FOLDER}/bad/${name}.json`)])
@@ -204,6 +263,9 @@ test('reads an open capture again when its schemas are added', async ({ page }) 
     return transfer
   }, files)
   await page.getByRole('main').dispatchEvent('drop', { dataTransfer })
+  await page.getByRole('tab', { name: /^Overview/ }).click()
+  await expect(schemaLine(page)).toContainText('ReserveSeatsRequest.json')
+  await page.getByRole('tab', { name: /^Frames|^Exchanges/ }).click()
   await page.getByText('ReserveSeats', { exact: true }).first().click()
   await expect(schemaLine(page)).toContainText('ReserveSeatsResponse.json')
   await expect(page.getByRole('tree').first()).toContainText('BookingId')

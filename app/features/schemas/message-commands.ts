@@ -17,6 +17,7 @@ import {
   listFilesInUse,
   nameEdit,
   type StoredFile,
+  storeFirst,
 } from './message-layers.ts'
 import { changeLayers, loadCompiler, messageSchemas, readLayers } from './message-library.ts'
 
@@ -28,6 +29,25 @@ const withoutApi = (files: readonly SchemaFile[], apiKey: number): SchemaFile[] 
   files.filter((file) => keyOf(file) !== apiKey)
 
 export const isKafkaApi = (apiKey: number): boolean => withCatalog(undefined, () => getApi(apiKey)) !== undefined
+
+const switchOff = (files: readonly StoredFile[], apiKey: number): StoredFile[] =>
+  files.map((file) => (keyOf(file) === apiKey ? { ...file, isOff: true } : file))
+
+/** Makes the document's files for an API the user's own. Those that the user had stay, switched off. */
+function adoptFiles(apiKey: number): Layers {
+  const layers = readLayers()
+  const adopted = layers.kept.filter((file) => keyOf(file) === apiKey)
+  return {
+    ...layers,
+    ...(hasOwnFiles(getCompiler(), layers, apiKey) && {
+      stored: storeFirst(adopted, switchOff(layers.stored, apiKey)),
+    }),
+    kept: withoutApi(layers.kept, apiKey),
+    setAside: layers.setAside.filter((key) => key !== apiKey),
+  }
+}
+
+export const keepFilesOf = (file: SchemaFile): void => changeLayers(adoptFiles(keyOf(file)!))
 
 /** Makes a change, and offers to take it back. */
 function changeUndoably(change: Partial<Layers>, text: string): void {
@@ -122,10 +142,15 @@ export async function tryEdit(edited: Edited, text: string): Promise<EditResult>
     return refuse(
       `Here "apiKey" must stay ${apiKey}, and "type" "${side}". To add another API, drop or paste its two schemas.`,
     )
-  const layers = changeFilesOf(apiKey, (files) => [
-    file,
-    ...files.filter((one) => !(isEdit(one) && isFileOf(edited, one))),
-  ])
+  const adopted = adoptFiles(apiKey)
+  const isReplaced = (one: StoredFile): boolean => !one.isOff && isEdit(one) && isFileOf(edited, one)
+  const layers = {
+    ...adopted,
+    stored: storeFirst(
+      [file],
+      adopted.stored.filter((one) => !isReplaced(one)),
+    ),
+  }
   const { catalog, used, problems } = compiler.compileMessages(listFilesInUse(compiler, layers))
   const own = problems.filter((problem) => problem.file === file.name)
   const error = own.find(({ severity }) => severity === 'error')
@@ -163,8 +188,7 @@ export function findReset(edited: Edited): (() => void) | undefined {
 export function returnToKafka(apiKey: number): void {
   const layers = readLayers()
   const isBorrowed = hasOwnFiles(getCompiler(), layers, apiKey) || hasApi(getCompiler(), layers.ofCli, apiKey)
-  const stored = layers.stored.map((file): StoredFile => (keyOf(file) === apiKey ? { ...file, isOff: true } : file))
-  const change = isBorrowed ? { setAside: [...layers.setAside, apiKey] } : { stored }
+  const change = isBorrowed ? { setAside: [...layers.setAside, apiKey] } : { stored: switchOff(layers.stored, apiKey) }
   changeUndoably(
     { ...change, kept: withoutApi(layers.kept, apiKey) },
     `${getApi(apiKey)!.name} has Kafka’s schema again.`,
@@ -178,6 +202,26 @@ export const setAside = (apiKey: number): void => changeLayers({ setAside: [...r
 export function returnToUsualFiles(apiKey: number): void {
   const { kept, setAside: keys } = readLayers()
   changeLayers({ kept: withoutApi(kept, apiKey), setAside: keys.filter((key) => key !== apiKey) })
+}
+
+let left: (Pick<Layers, 'kept' | 'setAside'> & { readonly text: string }) | undefined
+
+/**
+ * A text in place of a paste's whole text is another document, and Undo leads back. The files of a link stay only for an
+ * API that nothing else knows.
+ */
+export function followReplacedText(text: string, earlier: string, isNew: boolean): void {
+  const { compiler, kept, setAside: keys, stored } = messageSchemas.getState()
+  if (left?.text === text) {
+    changeLayers({ kept: left.kept, setAside: left.setAside }, false)
+    left = undefined
+  } else if (compiler && isNew && earlier !== '') {
+    const usual = stored.filter(({ isOff }) => !isOff)
+    const needed = kept.filter((file) => !isKafkaApi(keyOf(file)!) && !hasApi(compiler, usual, keyOf(file)))
+    if (needed.length === kept.length && keys.length === 0) return messageSchemas.setState({ isChosen: false })
+    left = { text: earlier, kept, setAside: keys }
+    changeLayers({ kept: needed, setAside: [] }, false)
+  }
 }
 
 /** Puts a stored file into use again, in place of any other for its message. */

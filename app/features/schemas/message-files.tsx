@@ -5,7 +5,7 @@ import { formatSchemaProblem, type SchemaFile, visibleText } from '../../../code
 import { apiHref } from '../../routing/router.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { reportStore } from './accept-messages.ts'
-import { removeMessageFiles, switchOn } from './message-commands.ts'
+import { keepFilesOf, removeMessageFiles, switchOn } from './message-commands.ts'
 import { isSameFile, type StoredFile } from './message-layers.ts'
 import { messageSchemas } from './message-library.ts'
 
@@ -31,6 +31,10 @@ export function MessageFiles({ onLeave }: { readonly onLeave: () => void }) {
     reportStore.setState(reportStore.getInitialState())
     removeMessageFiles(removed)
   }
+  const keep = (file: SchemaFile): void => {
+    title.current?.focus()
+    keepFilesOf(file)
+  }
   return (
     <section>
       <header>
@@ -49,7 +53,7 @@ export function MessageFiles({ onLeave }: { readonly onLeave: () => void }) {
           {problem}
         </p>
       ))}
-      <ul>
+      <ul className="schemas-messages">
         {files.map((file) => {
           const used = file.isOff ? undefined : compiled?.used.find(({ source }) => isSameFile(source, file))
           const name = visibleText(file.name)
@@ -68,6 +72,11 @@ export function MessageFiles({ onLeave }: { readonly onLeave: () => void }) {
                 <span>not in use</span>
               )}
               {file.origin !== undefined && <span>{file.origin}</span>}
+              {used && kept.some((other) => isSameFile(file, other)) && file.origin !== undefined && (
+                <Button aria-label={`Keep ${name}`} onClick={() => keep(file)}>
+                  Keep
+                </Button>
+              )}
               {file.isOff && (
                 <Button aria-label={`Use ${name}`} onClick={() => switchOn(file)}>
                   Use

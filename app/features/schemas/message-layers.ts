@@ -28,6 +28,15 @@ export const isEdit = ({ name }: SchemaFile): boolean => name.endsWith(EDITED)
 
 export const isSameFile = (a: SchemaFile, b: SchemaFile): boolean => a.name === b.name && a.text === b.text
 
+/** Puts files before the stored ones. One that has such a name and another text moves to a folder. */
+export function storeFirst(added: readonly SchemaFile[], stored: readonly StoredFile[]): StoredFile[] {
+  const others = stored.filter((file) => !added.some((other) => isSameFile(file, other)))
+  let folder = 'earlier/'
+  for (let n = 2; [...added, ...others].some(({ name }) => name.startsWith(folder)); n++) folder = `earlier-${n}/`
+  const isHidden = ({ name }: SchemaFile): boolean => added.some((other) => other.name === name)
+  return [...added, ...others.map((file) => (isHidden(file) ? { ...file, name: folder + file.name } : file))]
+}
+
 type Subjects = Pick<MessageCompiler, 'findSubject'>
 
 export const hasApi = ({ findSubject }: Subjects, files: readonly SchemaFile[], apiKey: number | undefined): boolean =>

@@ -1,7 +1,7 @@
-/** Above a frame: the user's file that decides it, and the way back to Kafka's schema. */
-import { useEffect } from 'react'
+/** Above a frame or a capture: the user's file that decides it, and the way back to Kafka's schema. */
+import { type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
-import { type Layout, messageOfShape, unique, visibleText } from '../../../codec/index.ts'
+import { type Layout, messageOfShape, type SchemaFile, unique, visibleText } from '../../../codec/index.ts'
 import { showSchemaDialog } from '../../document/schema-store.ts'
 import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
@@ -46,36 +46,76 @@ export function OwnSchemaLine() {
   const { compiler } = state
   const schema = compiler && findOwnSchema(layout)
   const apiKey = schema?.apiKey ?? layout.subject.apiKey ?? -1
-  if (!compiler || (!schema && !state.setAside.includes(apiKey))) return null
-  const usual = listUsualFiles(compiler, state).filter((file) => compiler.findSubject(file)?.apiKey === apiKey)
-  if (!schema)
-    return usual.length === 0 ? null : (
-      <div className="own-schema" role="note" aria-label="Schema">
-        <Phrase as="p">
-          Decoded by Kafka’s schema{state.isChosen ? '' : ', because these bytes fit only that one'}. Not used:{' '}
-          <code>{visibleText(unique(usual.map(({ name }) => name)).join(', '))}</code>
-        </Phrase>
-        <button type="button" onClick={() => returnToUsualFiles(apiKey)}>
-          Use my schema
-        </button>
-      </div>
+  if (!compiler) return null
+  const isOfApi = (file: SchemaFile): boolean => compiler.findSubject(file)?.apiKey === apiKey
+  const usual = listUsualFiles(compiler, state).filter(isOfApi)
+  const mineButton = usual.length > 0 && (
+    <button type="button" onClick={() => returnToUsualFiles(apiKey)}>
+      Use my schema
+    </button>
+  )
+  if (schema) {
+    const isKept = hasOwnFiles(compiler, state, apiKey)
+    return (
+      <Line lead={`Decoded by ${isKept ? 'this document’s' : 'your'} schema`} names={[schema.own!.file]}>
+        {isKept && mineButton}
+        <KafkaButton apiKey={apiKey} />
+      </Line>
     )
-  const isKept = hasOwnFiles(compiler, state, apiKey)
+  }
+  if (mineButton && state.setAside.includes(apiKey)) {
+    const reason = state.isChosen ? '' : ', because a frame here fits only that one'
+    return (
+      <Line lead={`Decoded by Kafka’s schema${reason}. Not used:`} names={usual.map(({ name }) => name)}>
+        {mineButton}
+      </Line>
+    )
+  }
+  const off = state.stored.filter((file) => file.isOff && isOfApi(file))
+  return off.length > 0 && <Line isOff lead="Switched off:" names={off.map(({ name }) => name)} />
+}
+
+export function CaptureSchemaLine({ apis }: { readonly apis: readonly { readonly apiKey: number }[] }) {
+  const all = useStore(messageSchemas, ({ compiled }) => compiled?.used) ?? []
+  const used = all.filter(({ apiKey }) => apis.some((api) => api.apiKey === apiKey))
+  const [apiKey, ...others] = unique(used.map((one) => one.apiKey))
   return (
-    <div className="own-schema" role="note" aria-label="Schema">
+    apiKey !== undefined && (
+      <Line lead="Your schemas for this capture’s APIs:" names={used.map(({ source }) => source.name)}>
+        {others.length === 0 && <KafkaButton apiKey={apiKey} />}
+      </Line>
+    )
+  )
+}
+
+function KafkaButton({ apiKey }: { readonly apiKey: number }) {
+  return (
+    isKafkaApi(apiKey) && (
+      <button type="button" onClick={() => returnToKafka(apiKey)}>
+        Use Kafka’s schema
+      </button>
+    )
+  )
+}
+
+const MAX_NAMES = 3
+
+interface LineProps {
+  readonly lead: string
+  readonly names: readonly string[]
+  /** Such a line is shown only in the Schema view. */
+  readonly isOff?: boolean
+  readonly children?: ReactNode
+}
+
+function Line({ lead, names, isOff, children }: LineProps) {
+  return (
+    <div className={isOff ? 'own-schema is-off' : 'own-schema'} role="note" aria-label="Schema">
       <Phrase as="p">
-        {isKept ? 'Decoded by this document’s schema' : 'Decoded by your schema'} <code>{schema.own!.file}</code>
+        {lead} <code>{visibleText(names.slice(0, MAX_NAMES).join(', '))}</code>
+        {names.length > MAX_NAMES && ` and ${names.length - MAX_NAMES} more`}
       </Phrase>
-      {isKept && usual.length > 0 && (
-        <button type="button" onClick={() => returnToUsualFiles(apiKey)}>
-          Use my schema
-        </button>
-      )}
-      {isKafkaApi(apiKey) && (
-        <button type="button" onClick={() => returnToKafka(apiKey)}>
-          Use Kafka’s schema
-        </button>
-      )}
+      {children}
       <button type="button" aria-haspopup="dialog" onClick={() => showSchemaDialog()}>
         Schemas
       </button>

@@ -14,8 +14,9 @@ import { decodeFragment } from '../../document/link-fragment.ts'
 import { areGivenFor, markGivenFor } from './given-for-paste.ts'
 import { EMPTY_SET, parseSchemaSet, readSchemaSet, type SchemaSet, writeSchemaSet } from './stored-schemas.ts'
 import { currentVisit, resolveRouteAgain } from '../../routing/router.ts'
+import { followReplacedText } from './message-commands.ts'
 import { forgetIfUnused, keepLinked, prepareVisit } from './message-library.ts'
-import { OwnSchemaLine } from './own-schema-line.tsx'
+import { CaptureSchemaLine, OwnSchemaLine } from './own-schema-line.tsx'
 import { SCHEMAS_KEY } from './schema-keys.ts'
 
 export { prepareVisit }
@@ -27,10 +28,17 @@ let own = readSchemaSet('localStorage')
 let borrowed = { ...readSchemaSet('sessionStorage') }
 let compiling = Promise.resolve()
 
-schemaStore.setState({ ownSchemaLine: createElement(OwnSchemaLine) })
+schemaStore.setState({
+  ownSchemaLine: createElement(OwnSchemaLine),
+  renderCaptureLine: (apis) => createElement(CaptureSchemaLine, { apis }),
+})
 
 activePaste.subscribe((now, before) => {
-  if (now.text !== before.text && areGivenFor(now.text) !== areGivenFor(before.text)) void compile()
+  if (now.text === before.text) return
+  if (areGivenFor(now.text) !== areGivenFor(before.text)) void compile()
+  const isNew = now.paste?.state.isNew === true
+  // The paste is in the middle of its change.
+  if (now.paste === before.paste) queueMicrotask(() => followReplacedText(now.text, before.text, isNew))
 })
 
 addEventListener('storage', ({ key }) => {

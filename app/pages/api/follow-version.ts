@@ -2,6 +2,7 @@
 import {
   changesBetween,
   getMessage,
+  messageOfShape,
   SIDES,
   type Change,
   type FieldSchema,
@@ -21,12 +22,16 @@ export interface VersionStep {
 }
 
 /** Marks the rows that a step changed until the next edit, and keeps the selection. Returns a cleanup function. */
-export function followVersion({ api, store, ...sides }: EditorExchange): () => void {
+export function followVersion(exchange: EditorExchange): () => void {
+  const { store, ...sides } = exchange
   const stops = SIDES.map((side) => {
     const follow = (now: DocumentState, before: DocumentState): void => {
       if (now.bytes === before.bytes && now.spec === before.spec) return
       const [from, to] = [before.spec.version, now.spec.version]
-      const isStep = from !== undefined && to !== undefined && from !== to
+      const { api } = exchange
+      // A version goes with the user's schema that added it.
+      const isStep =
+        from !== undefined && to !== undefined && from !== to && from <= api.versions.hi && from >= api.versions.lo
       const { steps } = store.getState()
       if (isStep) store.setState({ steps: { ...steps, [side]: rowSteps(getMessage(api[side]), { from, to }) } })
       else if (steps[side]) store.setState({ steps: { ...steps, [side]: undefined } })
@@ -68,10 +73,10 @@ function rowSteps(schema: MessageSchema, { from, to }: VersionStep): NonNullable
   }
   const encoded = { kind: 'encoded', label: `encoded differently from v${String(from)}` } as const
   return (layout, row, absent) => {
-    const { role, field, struct } = layout.shape(row)
+    const { role, field } = layout.shape(row)
     const inSchema = schemaLocation(layout, row)
-    const isMessage = struct !== undefined && 'schema' in struct && struct.schema === schema
-    if (!isMessage && inSchema.schema !== schema) return undefined
+    const isMessage = messageOfShape(layout.shape(row))?.schema.name === schema.name
+    if (!isMessage && inSchema.schema?.name !== schema.name) return undefined
     const path = isMessage ? '' : inSchema.names.join('.')
     if (absent) {
       const isNew = changes.get(path === '' ? absent.name : `${path}.${absent.name}`)?.some(isAddition)

@@ -11,7 +11,7 @@ export function findUnseenChanges(
   const differing = new Set<string>()
   for (const { layout, row } of differences.flatMap(({ a, b }) => [a ?? [], b ?? []].flat())) {
     const location = schemaLocation(layout, row)
-    if (location.schema === schema) differing.add(location.names.join('.'))
+    if (location.schema?.name === schema.name) differing.add(location.names.join('.'))
   }
   const isSeen = ({ kind, path, wire }: Change): boolean => {
     if (kind.endsWith('flexible')) return true

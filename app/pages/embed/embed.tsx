@@ -116,7 +116,7 @@ function Embed({ document, onInteractive, ...excerpt }: EmbeddedFrame & EmbedPro
     <Frame
       status={isEdited && <EmbedReset document={document} />}
       title={captionFor(state.spec, layout, part)}
-      href={editedHref && withSchemas(editedHref, linkSchemas([state]))}
+      href={withSchemas(editedHref ?? window.location.href, linkSchemas([state]))}
       onInteractive={onInteractive}
     >
       <EmbedFigure document={document} {...excerpt} />
@@ -127,7 +127,7 @@ function Embed({ document, onInteractive, ...excerpt }: EmbeddedFrame & EmbedPro
 interface FrameProps extends EmbedProps {
   /** The caption, or the error message if nothing can be shown. */
   readonly title: string
-  /** The URL of an embed with the reader's edits. */
+  /** The URL of an embed with the reader's edits and the frame's schemas. */
   readonly href?: string | undefined
   readonly status?: ReactNode
   readonly children?: ReactNode

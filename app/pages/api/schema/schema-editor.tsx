@@ -1,6 +1,7 @@
 /** The Schema view as a text box. Apply makes its text the schema of the message. */
 import { type KeyboardEvent, useId, useRef, useState } from 'react'
 import { type SchemaProblem, type Side, SIDES, sumOf } from '../../../../codec/index.ts'
+import { selectionStore } from '../../../document/selection.ts'
 import { hidesValues } from '../../../document/source.ts'
 import { type EditResult, findReset, tryEdit } from '../../../features/schemas/message-commands.ts'
 import { Button } from '../../../ui/button.tsx'
@@ -63,6 +64,8 @@ export function SchemaEditor({ side, text, original, hasFocus }: SchemaEditorPro
     const isElsewhere = versions.length > 0 && !versions.includes(exchange.version())
     const wasUntouched = !exchange.hasEdits()
     closeDraft(message)
+    // The selected field may be gone.
+    selectionStore.getState().clear()
     apply!()
     exchange.followCatalog()
     if (isElsewhere && wasUntouched) exchange.setVersion(versions.at(-1)!)

@@ -172,9 +172,10 @@ export function SchemaPanel({ side }: { readonly side: Side }) {
     <section className="schema-panel" aria-label={`Message schema of ${schema.name}`}>
       <div className="schema-head">
         <code>{name}</code>
-        <Phrase as="span">
-          {formatQuantity(fieldCount(schema), 'field')}, {lo === hi ? `version ${lo}` : `versions ${lo} to ${hi}`}
-        </Phrase>
+        <span>
+          <span>{formatQuantity(fieldCount(schema), 'field')}</span>
+          <span>{lo === hi ? `, version ${lo}` : `, versions ${lo} to ${hi}`}</span>
+        </span>
         <button type="button" onClick={() => void copyAndSay('The schema', schemaToJson(schema, about))}>
           Copy schema
         </button>

@@ -1,6 +1,8 @@
 /** The first tab of a capture: its findings, timeline and tables, for the exchanges that match the filter. */
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
+import { useStore } from 'zustand'
 import { type LabelledRow, labelSoftware, labelTables, timeRangeOf } from '../../../../../codec/index.ts'
+import { schemaStore } from '../../../../document/schema-store.ts'
 import { currentUrl } from '../../../../routing/browser-history.ts'
 import { ClientComparison, UpgradeCheck } from '../../../../features/compare/clients.tsx'
 import { useConversation, useConversationState } from '../../../../features/conversation/conversation-store.ts'
@@ -28,6 +30,7 @@ export function Overview({ state, onOpen, errors, children }: TabProps & { reado
     return () => conversation.watchOverview(false)
   }, [conversation, files])
   const [lead, holdLead] = useHeldHeight(timeRangeOf(state.filter) !== undefined)
+  const renderSchemaLine = useStore(schemaStore, ({ renderCaptureLine }) => renderCaptureLine)
   if (!overview) return null
   // Live traffic is never final, but its overview keeps up with it.
   const isPartial = !overview.isFinal && !state.tap
@@ -44,6 +47,7 @@ export function Overview({ state, onOpen, errors, children }: TabProps & { reado
           <b>{sample.title}</b> {sample.why}
         </Phrase>
       )}
+      {renderSchemaLine?.(overview.tables.apis)}
       <div ref={lead} className="overview-lead">
         {(state.matches > 0 || overview.findings.length > 0) && (
           <Findings isPartial={isPartial} overview={overview} state={state} />
