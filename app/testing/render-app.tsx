@@ -13,6 +13,7 @@ import { openExchanges } from '../pages/api/sync-url.ts'
 import { resetHistoryWrites } from '../routing/browser-history.ts'
 import { activate, activePaste } from '../features/paste/active-paste.ts'
 import { Paste } from '../features/paste/paste.ts'
+import { pictureStore } from '../features/share/picture-choices.ts'
 import { beginVisits, editedDocuments, absoluteUrl } from '../routing/router.ts'
 import { discardInput } from '../ui/input-buffer.ts'
 import { PANE_MENUS } from '../features/pane/pane-tools.tsx'
@@ -59,6 +60,7 @@ function reset(): void {
   editedDocuments.clear()
   selectionStore.getState().clear()
   viewStore.setState(viewStore.getInitialState(), true)
+  pictureStore.setState(pictureStore.getInitialState(), true)
   messageStore.setState(messageStore.getInitialState(), true)
   activate(new Paste())
 }

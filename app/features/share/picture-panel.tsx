@@ -1,17 +1,18 @@
 /** A picture of a frame, a part of it or a comparison, as SVG or PNG. With blanks it is a worksheet. */
 import { useMemo, useState } from 'react'
+import { useStore } from 'zustand'
 import {
   type Blank,
   BLANKS,
   capitalise,
   MIN_PICTURE_WIDTH,
   MAX_PICTURE_WIDTH,
-  type PictureLook,
   type PictureOptions,
   type Range,
 } from '../../../codec/index.ts'
 import { Segmented } from '../../ui/segmented.tsx'
 import { useView } from '../../ui/view-store.ts'
+import { pictureStore, updateCaption } from './picture-choices.ts'
 import { PICTURE_THEMES, PictureActions, Preview, shownTheme } from './picture-parts.tsx'
 import { type PictureSubject, toFileStem } from './picture-subject.ts'
 
@@ -39,36 +40,31 @@ const nameWithHeader = (name: string, path: string): string =>
 
 export function PicturePanel({ subject }: { readonly subject: PictureSubject }) {
   const { fields } = subject
-  const [look, setLook] = useState<PictureLook>('fields')
-  const [theme, setTheme] = useState(shownTheme)
-  const [blank, setBlank] = useState<readonly Blank[]>([])
-  const [typedCaption, setCaption] = useState<string>()
+  const [pageTheme] = useState(shownTheme)
+  const { look, theme = pageTheme, blank, flags, width, captions } = useStore(pictureStore)
+  const choose = pictureStore.setState
   const ownCaption = useMemo(() => subject.caption(blank), [subject, blank])
-  const caption = typedCaption ?? ownCaption
+  const caption = updateCaption(captions.get(subject.source), ownCaption)
+  const typeCaption = (text: string): void =>
+    choose({ captions: new Map(captions).set(subject.source, { text, replaced: ownCaption }) })
   const showSecrets = useView((view) => view.secretsShown)
-  const [flags, setFlags] = useState({ slide: false, legend: false, brackets: true, transparent: false })
-  const [width, setWidth] = useState('')
   const selectedField = findField(fields, subject.highlight)
   const [highlighted, setHighlighted] = useState(selectedField)
-  // Caption and highlight belong to one frame. The other settings stay for the next slide.
+  // The highlight belongs to one subject. The other settings stay for the next slide.
   const [previous, setPrevious] = useState(subject)
   if (previous !== subject) {
     setPrevious(subject)
-    setCaption(undefined)
     setHighlighted(selectedField)
   }
   const highlight = fields[highlighted]
   const chooseSize = (size: string): void => {
     const slide = size === 'slide'
-    setFlags({ ...flags, slide, ...(slide && { legend: true, brackets: true }) })
+    choose({ flags: { ...flags, slide, ...(slide && { legend: true, brackets: true }) } })
   }
   const toggleBlank = (toggled: Blank): void => {
     const next = BLANKS.filter((kind) => blank.includes(kind) !== (kind === toggled))
-    setBlank(next)
     // A worksheet is for paper, and its key then stays light too.
-    if (blank.length === 0) setTheme('light')
-    // Words that were added to the default caption stay.
-    setCaption(typedCaption?.replace(ownCaption, () => subject.caption(next)))
+    choose({ blank: next, ...(blank.length === 0 && { theme: 'light' }) })
   }
   const { picture, warning } = useMemo(() => {
     const options: PictureOptions = {
@@ -95,8 +91,13 @@ export function PicturePanel({ subject }: { readonly subject: PictureSubject }) 
     <>
       <div className="share-choices">
         <Segmented label="Size" options={SIZES} value={flags.slide ? 'slide' : 'fit'} onChange={chooseSize} />
-        <Segmented label="Look" options={LOOKS} value={look} onChange={setLook} />
-        <Segmented label="Picture theme" options={PICTURE_THEMES} value={theme} onChange={setTheme} />
+        <Segmented label="Look" options={LOOKS} value={look} onChange={(next) => choose({ look: next })} />
+        <Segmented
+          label="Picture theme"
+          options={PICTURE_THEMES}
+          value={theme}
+          onChange={(next) => choose({ theme: next })}
+        />
       </div>
       <div className="share-choices share-options">
         {SWITCHES.map(([flag, label]) => (
@@ -104,7 +105,7 @@ export function PicturePanel({ subject }: { readonly subject: PictureSubject }) 
             <input
               type="checkbox"
               checked={flags[flag]}
-              onChange={({ target }) => setFlags({ ...flags, [flag]: target.checked })}
+              onChange={({ target }) => choose({ flags: { ...flags, [flag]: target.checked } })}
             />
             {label}
           </label>
@@ -117,7 +118,7 @@ export function PicturePanel({ subject }: { readonly subject: PictureSubject }) 
             max={MAX_PICTURE_WIDTH}
             placeholder="auto"
             value={width}
-            onChange={({ target }) => setWidth(target.value)}
+            onChange={({ target }) => choose({ width: target.value })}
           />
         </label>
         {fields.length > 0 && (
@@ -155,7 +156,7 @@ export function PicturePanel({ subject }: { readonly subject: PictureSubject }) 
         <Preview {...picture} />
       </div>
       <label className="share-caption">
-        Caption <input value={caption} onChange={(event) => setCaption(event.target.value)} />
+        Caption <input value={caption} onChange={(event) => typeCaption(event.target.value)} />
       </label>
       <PictureActions picture={picture} nameAs={(ending) => `${stem}.${ending}`} />
     </>

@@ -15,6 +15,8 @@ import { fileNameOf } from '../../viewer/copy/frame-address.ts'
 import type { SharedFrame } from './shared-frame.ts'
 
 export interface PictureSubject {
+  /** The same for a frame and its parts, each time that the dialog opens. */
+  readonly source: unknown
   /** Those that can be highlighted. */
   readonly fields: readonly FramePart[]
   readonly highlight?: Range | undefined
@@ -28,9 +30,10 @@ export interface PictureSubject {
 
 export const toFileStem = (caption: string): string => caption.match(/\w+/g)?.join('-') ?? 'picture'
 
-export function toPictureSubject({ state, layout, part, highlight }: SharedFrame): PictureSubject {
+export function toPictureSubject({ document, state, layout, part, highlight }: SharedFrame): PictureSubject {
   const own = { secrets: documentSecrets(state, layout), ...(part && { range: part }) }
   return {
+    source: document,
     fields: frameParts(layout, part),
     highlight,
     fileStem: fileNameOf(state.spec, part?.name ?? '').replace(/\.bin$/, ''),

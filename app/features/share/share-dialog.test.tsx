@@ -80,3 +80,16 @@ test('the caption of a worksheet loses its answers and keeps what was added, and
   await click(values)
   expect(preview.textContent).toBe(key)
 })
+
+test('blanks, look and caption are still there when the dialog is opened again', async () => {
+  const user = await renderApp(`?paste#hex=${HEX}`)
+  await user.click(await screen.findByRole('button', { name: 'Share' }))
+  await press('Picture', '32 bits per row')
+  await click(within(dialog()).getByRole('checkbox', { name: 'Values' }))
+  await user.type(within(dialog()).getByRole('textbox', { name: 'Caption' }), ' (week 2)')
+  const sheet = (await findPreview()).textContent
+  await press('Close')
+  await click(screen.getByRole('button', { name: 'Share' }))
+  await press('Picture')
+  expect((await findPreview()).textContent).toBe(sheet)
+})

@@ -16,6 +16,7 @@ function describeBoth(shown: ShareDialogProps['shown']): PictureSubject | undefi
   })
   if (!a || !b) return undefined
   return {
+    source: 'both',
     fields: [],
     fileStem: toFileStem(comparisonCaption(a, b, [])),
     caption: (blank) => comparisonCaption(a, b, blank),
