@@ -66,3 +66,27 @@ test('the picture of a comparison has both frames, and the marks of the page', a
   expect(name).toBe('Fetch-v11-request-and-Fetch-v13-request.svg')
   for (const part of ['>A: Fetch v11', '>B: Fetch v13', '>− Topic<', '>+ TopicId<']) expect(text).toContain(part)
 })
+
+for (const [width, height] of [
+  [1280, 585],
+  [1366, 650],
+  [390, 844],
+] as const)
+  test(`a part's worksheet keeps the choices, and Save in view, at ${width} x ${height}`, async ({ page }) => {
+    await page.setViewportSize({ width, height })
+    await openApi(page, 'Produce', '?v=13&values=example')
+    await openPicture(page)
+    const caption = dialog(page).getByRole('textbox', { name: 'Caption' })
+    const save = dialog(page).getByRole('button', { name: 'Save SVG' })
+    await blank(page, 'Values').check()
+    await expect(save).toBeInViewport({ ratio: 0.99 })
+    await caption.fill('Week 2')
+    await dialog(page).getByRole('button', { name: 'Close' }).click()
+    await page.getByRole('tree').getByText('Record[0]', { exact: true }).click()
+    await openPicture(page)
+    await dialog(page).getByRole('button', { name: 'Record[0]' }).click()
+    await expect(blank(page, 'Values')).toBeChecked()
+    await expect(caption).toHaveValue('Week 2')
+    for (const button of [save, dialog(page).getByRole('button', { name: 'Copy image' })])
+      await expect(button).toBeInViewport({ ratio: 0.99 })
+  })

@@ -94,7 +94,7 @@ export function PictureActions({ picture, nameAs }: PictureActionsProps) {
     }
   }
   return (
-    <div className="share-actions">
+    <div className="share-actions share-save">
       <p>{`SVG ${picture.width} × ${picture.height}, PNG ${measurePng(picture).join(' × ')}`}</p>
       <Button variant="line" onClick={() => void copyImage(picture)}>
         Copy image
