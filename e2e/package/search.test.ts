@@ -89,10 +89,19 @@ it.each([
 
 it.each([
   ['header v2', 3, /^reference\/headers\/#request$/],
+  ['My record has key 3, which partition gets it?', 3, /^reference\/partitioner\//],
+  ['How does a client find out which brokers exist?', 3, /^learn\/bootstrap\//],
+  ['Can I read traffic that is encrypted?', 3, /^manual\/tls\//],
+  ['I have 3 brokers and 2 are down, can I still write?', 3, /^learn\/replication\//],
+  ['How do I print an exercise for my students?', 3, /^manual\/site\/#worksheets$/],
   ['keyLength', 2, /^reference\/record-batch\/#record$/],
   ['advertised.listeners', 5, /^learn\/bootstrap\//],
 ])('lists for %s among the first %i: %s', (query, count, href) => {
   expect(listHrefs(query).slice(0, count)).toContainEqual(expect.stringMatching(href))
+})
+
+it.each(['What is KIP-9999?', 'kip 9999', 'KIP-5340'])('lists no other KIP for %s', (query) => {
+  expect(listHrefs(query)).toEqual([])
 })
 
 it('never puts the text before a match that leads without it, so Enter need not wait', () => {

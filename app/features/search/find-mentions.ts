@@ -73,6 +73,11 @@ const KIND_WORDS: readonly (readonly [kind: Named['kind'], words: RegExp])[] = [
 ]
 /** These can stand between such a word and its number: `the error code is 27`, `API number 18`. */
 const LINKING_WORD = /^(?:is|was|of|number|no|nr|id|value)$/
+/** After these, the word for its kind can be further away: `which API has the number 18`. */
+const NUMBER_WORD = /^(?:number|nr|id)$/
+const CONJUNCTION = /^(?:and|or|vs|versus)$/
+/** In a question about these, a key is a record's. */
+const KEYED_THING = /^(?:records?|partition(?:s|er)?|messages?)$/
 /** What else a number before `error` can belong to: `a version 3 error`. */
 const NUMBERED_THING = /^(?:versions?|partition|broker|node|offset|epoch|port|line|kafka)$/
 /** Codes and keys that are not the protocol's. */
@@ -152,10 +157,10 @@ function listSpellings({ errors, fields }: SearchIndex): Spelling[] {
 function findNumbered(words: readonly Word[], at: number, { errors }: SearchIndex): Named | undefined {
   const number = readNumber(words[at]!.text)
   if (number === undefined) return undefined
-  const label = words.slice(Math.max(0, at - 3), at).findLast(({ key }) => !LINKING_WORD.test(key))
+  const label = findLabel(words, at)
   const isBeforeError = /^error(?:code)?$/.test(words[at + 1]?.key ?? '') && !NUMBERED_THING.test(label?.key ?? '')
   const kind = kindOf(label) ?? (isBeforeError ? 'error' : undefined)
-  if (label && OTHER_LABEL.test(`${words[words.indexOf(label) - 1]?.key} ${label.key}`)) return undefined
+  if (label && isOtherLabel(label, words)) return undefined
   const names: Partial<Record<Named['kind'], string | undefined>> = {
     error: errors.find(([code]) => code === number)?.[1].name,
     api: listApis().find(({ apiKey }) => apiKey === number)?.name,
@@ -163,6 +168,30 @@ function findNumbered(words: readonly Word[], at: number, { errors }: SearchInde
   }
   const name = kind && names[kind]
   return kind && name ? { kind, name } : undefined
+}
+
+/** The word that says what the number at `at` is. The numbers of a list share one: `errors 6, 7 and 8`. */
+function findLabel(words: readonly Word[], at: number): Word | undefined {
+  const isNumber = (word: Word | undefined): boolean => readNumber(word?.text ?? '') !== undefined
+  const previous = at - (CONJUNCTION.test(words[at - 1]?.key ?? '') ? 2 : 1)
+  if (isNumber(words[previous]) && !words[at]!.startsSentence) {
+    const label = findLabel(words, previous)
+    const next = words[at + 1]
+    // In `error 27 and 3 consumers`, the second number counts something.
+    const isCount = next && !next.startsSentence && !isNumber(next) && !isStopWord(next.key)
+    return isCount && !label?.key.endsWith('s') ? undefined : label
+  }
+  const isCalledNumber = NUMBER_WORD.test(words[at - 1]?.key ?? '')
+  return words
+    .slice(isCalledNumber ? 0 : Math.max(0, at - 3), at)
+    .findLast(({ key }) => !LINKING_WORD.test(key) && !(isCalledNumber && isStopWord(key)))
+}
+
+function isOtherLabel(label: Word, words: readonly Word[]): boolean {
+  const before = words[words.indexOf(label) - 1]?.key ?? ''
+  if (OTHER_LABEL.test(`${before} ${label.key}`)) return true
+  const isBareKey = /^keys?$/.test(label.key) && !/^(?:api|request)$/.test(before)
+  return isBareKey && words.some(({ key }) => KEYED_THING.test(key))
 }
 
 /** Hex is read as an INT16, as it is on the wire. */

@@ -55,6 +55,10 @@ const SYNONYMS = new Map(
   ['message record', 'SSL TLS', 'compact compaction'].map(listStems).map(([said, written]) => [said, written]),
 )
 
+/** A KIP is one word and has no near misses: another number is another KIP. */
+const KIP = /\bkip[\s_-]*(?=\d)/gi
+const isKip = (stem: string): boolean => /^kip\d/.test(stem)
+
 /** `json` is what `writeTextIndex` wrote. */
 export function createTextSearch(json: string): TextSearch {
   const { terms, sections } = readTextIndex(json)
@@ -65,7 +69,7 @@ export function createTextSearch(json: string): TextSearch {
     Math.sqrt(Math.log(1 + sections.length / (2 + countSections(stem)))) * (VAGUE_STEMS.has(stem) ? VAGUE_WEIGHT : 1)
 
   function find(query: string, favoured: readonly string[] = []): SearchMatch[] {
-    const stems = readStems(withoutStopWords(query))
+    const stems = readStems(withoutStopWords(query.slice(0, MAX_QUERY_LENGTH).replace(KIP, 'kip')))
     const joined = joinNeighbours(query.slice(0, MAX_QUERY_LENGTH)).filter(countSections)
     const wanted = new Set([...stems, ...joined, ...stems.flatMap((stem) => SYNONYMS.get(stem) ?? [])])
     // Any word may match: most questions have a word that their answer lacks.
@@ -76,8 +80,11 @@ export function createTextSearch(json: string): TextSearch {
       boostDocument: (id) => weighPage(sections[id as number]!, favoured),
       bm25: { k: 1.2, b: 0.5, d: 0.25 },
       prefix: (stem) =>
-        stem === stems.at(-1) && stem.length >= MIN_PREFIX_LENGTH && countSections(stem) < MIN_COMMON_COUNT,
-      fuzzy: (stem) => stem.length >= MIN_FUZZY_LENGTH && countSections(stem) === 0 && FUZZINESS,
+        stem === stems.at(-1) &&
+        !isKip(stem) &&
+        stem.length >= MIN_PREFIX_LENGTH &&
+        countSections(stem) < MIN_COMMON_COUNT,
+      fuzzy: (stem) => stem.length >= MIN_FUZZY_LENGTH && !isKip(stem) && countSections(stem) === 0 && FUZZINESS,
     })
     const isAskedFor = ({ title }: Section): boolean => listStems(title).join() === stems.join()
     const candidates = found

@@ -35,7 +35,7 @@ const bootstrap: Variant = {
     {
       id: 'metadata',
       title: 'Metadata names another address',
-      text: 'Records must go to the [leader](glossary/#leader) of their partition, so checkout asks for [Metadata](/api/Metadata/). The leader is broker {metadata.response.LeaderId}, the very broker that is responding. But the response gives its port as {metadata.response.Port}: a broker reports what `advertised.listeners` says, not the address at which the client reached it.',
+      text: 'Records must go to the [leader](glossary/#leader) of their partition, so checkout asks for [Metadata](/api/Metadata/). That is how a client finds out which brokers exist. The leader is broker {metadata.response.LeaderId}, the very broker that is responding. But the response gives its port as {metadata.response.Port}: a broker reports what `advertised.listeners` says, not the address at which the client reached it.',
       arrows: { metadata: { ...METADATA, withResponse: WRONG_PORT } },
       bytes: [{ of: 'metadata.response', fields: ['Host', 'Port'], context: ['NodeId', 'LeaderId'] }],
       explains: ['advertised.listeners', 'shared-address'],

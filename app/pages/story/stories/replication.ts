@@ -125,7 +125,7 @@ const replication: Variant = {
     text: [
       '`acks=all` waits until the high watermark has passed the record: until every in-sync replica has fetched it and asked for the next one. It does not wait for a disk. By default a replica leaves flushing to the operating system, and safety comes from the copies.',
       'The ISR can shrink to the leader alone, and then “all” means one copy. `min.insync.replicas=2` prevents that: with fewer in-sync replicas, the leader refuses the write with [NOT_ENOUGH_REPLICAS](errors/#NOT_ENOUGH_REPLICAS). Since Kafka 3.7 the high watermark then stops advancing too, so consumers do not get what is written with `acks=1` meanwhile.',
-      'The minimum never counts for more than the number of replicas, so it does nothing for a partition that has only one. Three replicas with a minimum of two, as here, keep working when one broker is down.',
+      'The minimum never counts for more than the number of replicas, so it does nothing for a partition that has only one. Three replicas with a minimum of two, as here, keep working when one broker is down. With two of the three brokers down, you cannot write with `acks=all`.',
     ],
     settings: [
       [
@@ -155,6 +155,7 @@ export default {
     'replica',
     'follower',
     'durability',
+    'broker down write',
     'long poll',
     'fetch waits',
     'slow fetch',
