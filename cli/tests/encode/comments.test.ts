@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { hexEncode, isInputProblem, MASK, parseInput } from '../../../codec/index.ts'
+import { hexEncode, isInputProblem, LITERAL_LANGUAGES, MASK, parseInput } from '../../../codec/index.ts'
 import { runWith } from '../../testing/fake-io.ts'
 
 const HEARTBEAT = ['--api', 'Heartbeat', '--version', '0', '--side', 'request']
@@ -25,6 +25,16 @@ it.each([
     const comments = await listComments([...options, '--layout', layout], input)
     expect(comments[0]).toMatch(first)
     expect(comments.slice(-2)).toEqual(['GenerationId = 1', 'MemberId = "m"'])
+  }
+})
+
+it.each(LITERAL_LANGUAGES)('decode skips no line of %s', async (language) => {
+  for (const comments of [[], ['--comments']]) {
+    const decode = async (form: string) =>
+      runWith(['decode'], (await runWith(['encode', ...HEARTBEAT, '--to', form, ...comments], BODY)).out)
+    const { status, notes } = await decode(language)
+    expect(status).toBe(0)
+    expect(notes).not.toContain('Skipped')
   }
 })
 

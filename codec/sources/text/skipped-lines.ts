@@ -38,6 +38,8 @@ export const countSkippedLines = (source: SourceText, input: ParsedInput | Input
   listSkippedLines(source, input).length
 
 const COMMENT_MARK = /(?:#|\/\/)[ \t]*(?=\S)/y
+/** The end of an Erlang or Elixir binary, such as `>>.`, looks like a quoted line. */
+const BINARY_END = /^\s*>>[.,;)\]}]+\s*$/
 
 /** The lines, from 0, that are not blank and consist of skipped parts only. Repeats and dumped packets do not count. */
 export function listSkippedLines(source: SourceText, input: ParsedInput | InputProblem): number[] {
@@ -61,7 +63,7 @@ export function listSkippedLines(source: SourceText, input: ParsedInput | InputP
       at = skipMarks(text, Math.max(at, skipped[next]!.end), end)
       if (at >= end) break
     }
-    if (at >= end && !isOfPacket(line)) lines.push(line)
+    if (at >= end && !isOfPacket(line) && !BINARY_END.test(source.line(line))) lines.push(line)
   }
   return lines
 }
