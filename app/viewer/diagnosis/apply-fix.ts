@@ -1,7 +1,6 @@
-import { specLabel } from '../../../codec/index.ts'
-import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { say, sayUndoable } from '../../ui/messages.ts'
+import { loadCode } from '../../ui/load-code.ts'
+import { say } from '../../ui/messages.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
 import type { Headline } from './verdict.ts'
 
@@ -12,7 +11,6 @@ export function applyFix(
 ): void {
   const before = document.store.getState()
   if (before.lockReason) return say(before.lockReason)
-  const isSame = 'bytes' in fix && fix.bytes === before.bytes
   if ('bytes' in fix) {
     const { bytes, spec, splices } = fix
     if (onStep) onStep({ bytes, spec })
@@ -26,17 +24,5 @@ export function applyFix(
     // The row was unfolded only because it had a problem. Selecting it keeps it in view.
     if (fault) selectionStore.getState().select(document.id, fault.path, 'inspector')
   }
-  if (isSame) say(`Decoded as ${specLabel(fix.spec)}.`)
-  else void sayFixed(document)
-}
-
-/** The message is true only until the bytes change again. */
-async function sayFixed(document: ByteDocument): Promise<void> {
-  const retract = sayUndoable('Fix applied. Undo restores the bytes.')
-  await document.flush()
-  const stop = document.store.subscribe((now, before) => {
-    if (now.bytes === before.bytes) return
-    retract()
-    stop()
-  })
+  void loadCode(() => import('./say-fixed.ts')).then(({ sayFixed }) => sayFixed(document, fix, before.bytes))
 }

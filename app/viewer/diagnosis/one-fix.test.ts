@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { API, encodeFrame, hexEncode, type StructValue } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
+import { messageStore } from '../../ui/messages.ts'
 import { applyFix } from './apply-fix.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
 import { judge } from './verdict.ts'
@@ -15,12 +16,12 @@ function createTopics(count: number, counts: StructValue): Uint8Array {
   return encodeFrame({ ...MESSAGE, body: { topics: [...topics, sound], timeoutMs: 1000 } })
 }
 
-for (const [count, replicationFactor, remedy] of [
-  [1, -1, 'Set it to -1.'],
-  [1, 1, 'Set it to -1, and likewise ReplicationFactor.'],
-  [2, -1, 'Set it to -1, and likewise 1 more field.'],
-  [3, 1, 'Set it to -1, and likewise 5 more fields.'],
-  [500, 1, 'Set it to -1, and likewise 999 more fields.'],
+for (const [count, replicationFactor, remedy, fields] of [
+  [1, -1, 'Set it to -1.', ''],
+  [1, 1, 'Set it to -1, and likewise ReplicationFactor.', ' to NumPartitions and ReplicationFactor'],
+  [2, -1, 'Set it to -1, and likewise 1 more field.', ' to 2 fields'],
+  [3, 1, 'Set it to -1, and likewise 5 more fields.', ' to 6 fields'],
+  [500, 1, 'Set it to -1, and likewise 999 more fields.', ' to 1000 fields'],
 ] as const)
   it(`one fix and one undo step: ${remedy}`, { tags: count > 3 ? 'slow' : [] }, async () => {
     const bytes = createTopics(count, { numPartitions: 1, replicationFactor })
@@ -28,6 +29,7 @@ for (const [count, replicationFactor, remedy] of [
     const { fix, fault } = judge(document.store.getState(), { diagnosis: null })
     expect(fault?.remedy).toBe(remedy)
     applyFix({ shown: { document } } as JudgedFrame, fix!)
+    await expect.poll(() => JSON.stringify(messageStore.getState())).toContain(`Fix applied${fields}. Undo`)
     await document.flush()
     const getHex = (): string => hexEncode(document.store.getState().bytes)
     expect(getHex()).toBe(hexEncode(createTopics(count, { numPartitions: -1, replicationFactor: -1 })))

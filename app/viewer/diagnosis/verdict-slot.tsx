@@ -92,7 +92,13 @@ export function VerdictSlot({ frame, namesFrame, mismatched }: VerdictSlotProps)
       <b className="verdict-short" aria-hidden="true" data-text={verdict.shortTitle ?? SHORT_TITLES[level]} />
       {mismatched && <MismatchButton response={mismatched} />}
       {fix !== undefined && !isPhone && (
-        <Button variant="solid" className="verdict-fix" aria-description={describeFix(verdict)} onClick={onFix}>
+        <Button
+          variant="solid"
+          className="verdict-fix"
+          title={describeFix(verdict)}
+          aria-description={describeFix(verdict)}
+          onClick={onFix}
+        >
           Apply fix
         </Button>
       )}
