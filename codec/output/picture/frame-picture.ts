@@ -113,6 +113,8 @@ export interface Figure {
 interface Content {
   /** Side by side on a slide, and otherwise one below the other. */
   readonly columns: readonly (readonly Figure[])[]
+  /** What to do on a worksheet, above its fields. */
+  readonly instruction: string
   /** Lines above the legend. */
   readonly notes: readonly string[]
   readonly title: string
@@ -141,7 +143,7 @@ export function drawFigures(figures: Content['columns'], notes: Content['notes']
   if (isSheet) columns = withParts(columns, ({ layout, parts }) => leaveBlank(layout, parts, blank, answers))
   const title = visibleText(caption.trim())
   const hasTwoLines = blank.includes('names') && blank.includes('values')
-  const content = { columns, notes: hasTwoLines ? [...notes, TWO_LINES] : notes, title }
+  const content = { columns, instruction: hasTwoLines ? TWO_LINES : '', notes, title }
   const draw = (width?: number): Drawing => drawContent(content, colours, { ...options, width })
   const wanted = options.width === undefined ? undefined : Math.max(MIN_PICTURE_WIDTH, options.width)
   const drawing = slide ? layOutSlide(draw, columns.length * MIN_LAYOUT_WIDTH) : draw(wanted)
@@ -163,7 +165,11 @@ function fitsPage({ width, height }: Drawing): boolean {
   return scale >= MIN_PRINT_SCALE && height * scale <= PAGE.height
 }
 
-function drawContent({ columns, notes, title }: Content, colours: Colours, options: PictureOptions): Drawing {
+function drawContent(
+  { columns, instruction, notes, title }: Content,
+  colours: Colours,
+  options: PictureOptions,
+): Drawing {
   const { look = 'fields', slide = false, blank = [] } = options
   const figures = columns.flat()
   const parts = figures.flatMap((figure) => figure.parts)
@@ -177,13 +183,17 @@ function drawContent({ columns, notes, title }: Content, colours: Colours, optio
     blank,
   }
   const shapes: PictureShape[] = []
+  const instructionLines = instruction === '' ? [] : textLines(instruction, area.width, CAPTION)
+  for (const [i, text] of instructionLines.entries())
+    shapes.push({ text, ...CAPTION, x: MARGIN, y: MARGIN + 10 + i * CAPTION_LINE, fill: colours.ink })
+  if (instruction !== '') area.top += instructionLines.length * CAPTION_LINE + 10
   const pitch = (area.width + FIGURE_GAP.x) / columns.length
   const ends = columns.map((column, i) => {
     const own = columns.length > 1 ? { ...area, left: MARGIN + i * pitch, width: pitch - FIGURE_GAP.x } : area
     return column.reduce((end, figure) => {
       const top = drawHeading(figure, colours, { ...own, top: end + FIGURE_GAP.y }, shapes)
       return (look === 'fields' ? drawFields : drawDiagram)(figure.parts, colours, { ...own, top }, shapes)
-    }, MARGIN - FIGURE_GAP.y)
+    }, area.top - FIGURE_GAP.y)
   })
   let bottom = Math.max(...ends)
   if (options.width === undefined && look === 'fields') {

@@ -180,3 +180,10 @@ it('gives a checksum and binary data in decimal if their bytes are blank', async
     expect.stringContaining(JSON.stringify(layout.value(layout.row('records.batch[0].crc')))),
   )
 })
+
+it.each(PICTURE_LOOKS)('has the instruction above the %s', (look) => {
+  const layout = decodeAs(WITH_RECORDS[0]!.bytes, { format: 'size+header+body', ...PRODUCE })
+  const { shapes } = framePicture(layout, { look, brackets: true, transparent: true, blank: ['names', 'values'] })
+  const top = shapes.toSorted((a, b) => a.y - b.y)[0]!
+  expect('text' in top && top.text).toMatch(/^Upper line/)
+})
