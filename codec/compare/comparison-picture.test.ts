@@ -42,7 +42,7 @@ describe.each(PICTURE_LOOKS)('a picture of both frames as %s', (look) => {
       metadata(500, () => 2),
       { look },
     )
-    expect(listMarked(picture).filter((name) => name === '≠ 492 more')).toHaveLength(2)
+    expect(listMarked(picture).filter((name) => name === '≠ 492 more elements')).toHaveLength(2)
     expect(listTexts(picture)).toContain('≠ 500 changed')
   })
 
@@ -62,6 +62,17 @@ describe.each(PICTURE_LOOKS)('a picture of both frames as %s', (look) => {
       { numRuns: runs(400) },
     )
   })
+})
+
+it('draws only the first bytes of what it leaves out', () => {
+  const draw = (count: number): Picture =>
+    comparisonPicture(
+      metadata(count, () => 1),
+      metadata(count, (i) => (i === count - 1 ? 2 : 1)),
+    )
+  expect(listTexts(draw(6))).toContain('2 more elements')
+  expect(draw(100).height).toBe(draw(6).height)
+  expect(listTexts(draw(100)).filter((text) => /^(?:\w\w ){3} …$/.test(text))).toHaveLength(2)
 })
 
 it('marks what a version adds and removes, each on its side', () => {

@@ -1,5 +1,6 @@
 /** Two frames in one picture. Fields that differ have a sign before their name, and the others are dimmed. */
 import { offsetBefore } from '../bytes/byte-arrays.ts'
+import { formatQuantity } from '../bytes/quantities.ts'
 import type { Range } from '../bytes/range.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
@@ -131,8 +132,15 @@ function listMarkedParts(
     const own = codes.subarray(part.start, part.end)
     const isUniform = own.every((code) => code === own[0])
     const code = isUniform ? (own[0] ?? SAME) : differs(part) ? codeOf('changed') : INCIDENTAL
-    return { ...part, mark: MARKS[code], ...(dimsOthers && { isHighlighted: code > INCIDENTAL }) }
+    return { ...fold(part), mark: MARKS[code], ...(dimsOthers && { isHighlighted: code > INCIDENTAL }) }
   })
+}
+
+/** Nobody compares rows of unnamed bytes. A summary of elements gets a noun, as one of fields has. */
+function fold(part: ShownPart): ShownPart {
+  if (!part.isSummary) return part
+  const name = part.name.replace(/^(\d+) more$/, (_, count) => formatQuantity(Number(count), 'more element'))
+  return { ...part, name, isFolded: true }
 }
 
 /** The first elements of a summary that differ, between summaries of the others. */

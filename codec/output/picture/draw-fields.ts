@@ -27,6 +27,8 @@ const VALUE_HEIGHT = 20
 const GAP = { x: 8, y: 18 }
 /** Lines of bytes that a field has; the rest is left out. */
 const MAX_BYTE_LINES = 4
+/** With the ellipsis. */
+const FOLDED_BYTES = 4
 const DENSE = { maxBytes: 8, gap: 4 }
 /** The least width of a blank, whatever its answer is. A line has three names, or four values. */
 const BLANK_WIDTH = { names: 216, values: 164, bytes: 0 }
@@ -71,7 +73,8 @@ function measureColumn(part: ShownPart, { width, isDense = false, blank = [] }: 
   const room = Math.max(width - bracketsWidth, 2 * PITCH)
   const bytesInLine = Math.floor((room - 2 * PADDING) / PITCH)
   const isShort = isDense && part.isHighlighted !== true
-  const bytes = byteLines(part, bytesInLine, isShort ? DENSE.maxBytes : bytesInLine * MAX_BYTE_LINES)
+  const maxBytes = isShort ? DENSE.maxBytes : bytesInLine * MAX_BYTE_LINES
+  const bytes = byteLines(part, bytesInLine, part.isFolded ? FOLDED_BYTES : maxBytes)
   const name = fittingText(markedName(part), room, NAME)
   const value = fittingText(isShort ? shorten(part.value) : part.value, room, VALUE)
   const own = Math.max(

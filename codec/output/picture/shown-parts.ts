@@ -20,6 +20,8 @@ export interface ShownPart extends FramePart {
   readonly brackets?: { readonly label: string; readonly opens: readonly Region[]; readonly closes: readonly Region[] }
   /** Stands for several elements or fields that are left out. */
   readonly isSummary?: boolean
+  /** A summary whose first bytes are enough. */
+  readonly isFolded?: boolean
   /** Its blanks on a worksheet. */
   readonly asks?: readonly Blank[]
   /** In a comparison, the sign of its difference. */
