@@ -155,6 +155,14 @@ for (const viewport of [
     await page.setViewportSize(viewport)
     await page.goto(linkToManyDifferences())
     await expect(page.locator('.aligned-side.is-selected')).toBeInViewport({ ratio: 0.99 })
+    if (viewport.width > 767)
+      await expect(page.getByText('Metadata v12 response').first()).toBeInViewport({ ratio: 0.99 })
+  })
+
+  test(`so is a link's field in the last element at ${viewport.width} x ${viewport.height}`, async ({ page }) => {
+    await page.setViewportSize(viewport)
+    await page.goto(linkToManyDifferences().replace('Partitions[9]', 'Partitions[11]'))
+    await expect(page.locator('.aligned-side.is-selected')).toBeInViewport({ ratio: 0.99 })
   })
 }
 

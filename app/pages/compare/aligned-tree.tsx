@@ -1,5 +1,5 @@
 /** The trees of two frames as one list of rows, with the editors of the ordinary tree. */
-import { useCallback, useEffect, useRef, type KeyboardEvent, type ReactElement } from 'react'
+import { useCallback, useEffect, useEffectEvent, useRef, type KeyboardEvent, type ReactElement } from 'react'
 import { Virtualizer, type VirtualizerHandle } from 'virtua'
 import {
   type ComparedNode,
@@ -44,6 +44,8 @@ import type { ListedPairs } from './listed-pairs.ts'
 import { titleOfType } from '../../text/type-title.ts'
 
 const ROW_HEIGHT = 24
+/** As in compare-page.css. */
+const STACKED = '(max-width: 767px)'
 /** How many rows stay in view above one that was chosen outside the list, to show its element. */
 const CONTEXT_ROWS = 3
 const PAGE_ROWS = 15
@@ -62,6 +64,17 @@ interface AlignedTreeProps extends ListedPairs {
   /** A malformed frame after its fix. Its rows are not in the document, so they cannot be edited. */
   readonly repaired: Layout | undefined
   readonly onToggleHeader: () => void
+}
+
+/** Scrolls no further than the row needs, so that the headings stay in view. The list may not have drawn it yet. */
+function scrollPageToRow(list: HTMLElement, index: number, count: number): void {
+  // There a row has A above B, and no fixed height.
+  if (matchMedia(STACKED).matches) return list.scrollIntoView({ block: 'nearest' })
+  const { top, height } = list.getBoundingClientRect()
+  const listScroll = Math.max(0, Math.min((index - CONTEXT_ROWS) * ROW_HEIGHT, count * ROW_HEIGHT - height))
+  const covered = Number.parseFloat(getComputedStyle(document.documentElement).scrollPaddingBottom) || 0
+  const hidden = top + (index + 1) * ROW_HEIGHT - listScroll - (innerHeight - covered)
+  if (hidden > 0) scrollBy(0, hidden)
 }
 
 export function AlignedTree(props: AlignedTreeProps) {
@@ -84,16 +97,17 @@ export function AlignedTree(props: AlignedTreeProps) {
     const from = selectionStore.getState().selected?.from
     const isJump = (isMatch || !isInView) && from === 'grid' && !hasFocus
     if (isJump) list.scrollToIndex(active, { align: 'start', offset: -ROW_HEIGHT })
-    else if (from === 'inspector' && !hasFocus)
+    else if ((from === 'inspector' || from === 'link') && !hasFocus)
       list.scrollToIndex(Math.max(active - CONTEXT_ROWS, 0), { align: 'start' })
     else list.scrollToIndex(active, { align: 'nearest' })
   }, [active])
   useEffect(() => reveal(), [reveal])
   // In a narrow or low window the page scrolls as a whole, and the list begins out of sight.
   const isLinked = useSelection((state) => state.selected?.from === 'link') && active >= 0
+  const showLinkedRow = useEffectEvent(() => element.current && scrollPageToRow(element.current, active, pairs.length))
   useEffect(() => {
     const isScrollRestored = (currentEntry()?.scrollY ?? 0) > 0
-    if (isLinked && !isScrollRestored) element.current?.scrollIntoView({ block: 'nearest' })
+    if (isLinked && !isScrollRestored) showLinkedRow()
   }, [isLinked])
   // Scroll to the first difference, because the ancestors of one in a record would fill a laptop's screen.
   const first = active < 0 ? pairs.findIndex(isRealDifference) : -1
