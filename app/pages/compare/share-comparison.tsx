@@ -16,7 +16,8 @@ function describeBoth(shown: ShareDialogProps['shown']): PictureSubject | undefi
   })
   if (!a || !b) return undefined
   return {
-    source: 'both',
+    // The document itself is the source of A's own picture.
+    source: shown[0]!.document.store,
     fields: [],
     fileStem: toFileStem(comparisonCaption(a, b, [])),
     caption: (blank) => comparisonCaption(a, b, blank),
