@@ -1,7 +1,16 @@
+import { base64UrlEncode, hexEncode } from '../../codec/index.ts'
+
 /** The bytes that a URL carries as text. `form` is null if the input format has to be detected. */
 export interface BytesInUrl {
   readonly form: 'hex' | 'base64' | null
   readonly text: string
+}
+
+/** The URL of the paste page with these frames. Its format is simple, so that any program can build one. */
+export function bytesHref(...frames: readonly Uint8Array[]): string {
+  const isLong = frames.reduce((sum, { length }) => sum + length, 0) > 1000
+  const texts = frames.map((bytes) => (isLong ? base64UrlEncode(bytes) : hexEncode(bytes)))
+  return new URL(`./?paste#${isLong ? 'base64' : 'hex'}=${texts.join('%0A')}`, document.baseURI).href
 }
 
 /**

@@ -8,7 +8,8 @@ import { EmbedFigure, EmbedFooter } from '../../viewer/fields/embed-figure.tsx'
 import { useFittedType } from '../../viewer/fields/use-fitted-type.ts'
 import { CopyField, MAX_SAFE_URL_LENGTH } from './copy-field.tsx'
 import { describeSchemas } from './link-panel.tsx'
-import { embedHref, siteHrefOfEmbed, type SharedFrame } from './shared-frame.ts'
+import { embedHref, siteHrefOfEmbed } from './embed-link.ts'
+import type { SharedFrame } from './shared-frame.ts'
 
 /** A picture of this width has at least as many rows as an embed of 640 pixels, the width that most texts leave. */
 const PICTURE_WIDTH_PX = 780

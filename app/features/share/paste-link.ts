@@ -7,7 +7,7 @@ import { bareSpec, sameBytes } from '../../../codec/index.ts'
 import type { DocumentState } from '../../document/byte-document.ts'
 import { linkedRows } from '../../document/opened-rows.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
-import { bytesHref } from '../../viewer/copy/frame-address.ts'
+import { bytesHref } from '../../routing/bytes-in-url.ts'
 import { nameForFrame } from './link.ts'
 import { isWholeFrame } from './open-exchange.ts'
 

@@ -11,7 +11,7 @@ import {
   suggestPart,
 } from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
-import { fileNameOf } from '../../viewer/copy/frame-address.ts'
+import { fileNameOf } from '../../viewer/copy/file-name.ts'
 import type { SharedFrame } from './shared-frame.ts'
 
 export interface PictureSubject {

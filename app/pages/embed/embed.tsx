@@ -1,7 +1,7 @@
 /** The `?embed` page: one frame or one field inside another site's page, with a link back. */
 import { type ComponentType, type ReactNode, useLayoutEffect, useRef } from 'react'
 import { captionFor, getApi, type Layout, sameBytes, visibleText } from '../../../codec/index.ts'
-import { embedHref, siteHrefOfEmbed } from '../../features/share/shared-frame.ts'
+import { embedHref, siteHrefOfEmbed } from '../../features/share/embed-link.ts'
 import { LoadFailure, tryToLoad } from '../../ui/load-code.ts'
 import {
   type EmbedExcerpt,

@@ -19,7 +19,7 @@ import { viewStore } from '../../ui/view-store.ts'
 import { commentStore, isCommentedByDefault, useCommentChoice } from './comment-choice.ts'
 import { lacksAll, refuseSecrets, rememberCopy, warnOfMasks } from './copied-part.ts'
 import { copyOf, nameConstant, type CopyForm } from './copy-forms.ts'
-import { fileNameOf } from './frame-address.ts'
+import { fileNameOf } from './file-name.ts'
 import { bytesOfPart, type OfferedPart } from './list-parts.ts'
 
 /** The languages that the menu offers: those of common clients. The CLI has more. */

@@ -16,7 +16,7 @@ import { createByteDocument } from '../../../document/byte-document.ts'
 import type { DocumentSource } from '../../../document/source.ts'
 import { Paste } from '../../../features/paste/paste.ts'
 import { pasteHref } from '../../../features/share/paste-link.ts'
-import { siteHrefOfEmbed } from '../../../features/share/shared-frame.ts'
+import { siteHrefOfEmbed } from '../../../features/share/embed-link.ts'
 import { absoluteUrl } from '../../../routing/router.ts'
 import { showLink } from './linked-paste.ts'
 
