@@ -73,6 +73,9 @@ export function endHover(): void {
   if (selectionStore.getState().hovered) selectionStore.setState({ hovered: null })
 }
 
+/** The documents whose tab the user has chosen. A late result must not lead away from one. */
+export const chosenTabs = new WeakSet<object>()
+
 /** The selected rows and bytes that only came with something else, such as an edit. */
 const incidental = new WeakSet<Selection | SelectedBytes>()
 

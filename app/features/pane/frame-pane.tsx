@@ -3,7 +3,7 @@ import { Suspense, useEffect, useLayoutEffect, useMemo, useRef, type ReactNode, 
 import { flushSync } from 'react-dom'
 import { useStore } from 'zustand'
 import type { ByteDocument } from '../../document/byte-document.ts'
-import { selectionStore } from '../../document/selection.ts'
+import { chosenTabs, selectionStore } from '../../document/selection.ts'
 import { ShownBytesProvider } from '../../document/shown-bytes.ts'
 import { usePageCommands } from '../../routing/page-commands.ts'
 import type { PeerFrame } from '../compare/compare-menu.tsx'
@@ -118,6 +118,7 @@ export function FramePane(props: FramePaneProps) {
   const showTab = (tab: string): void => {
     if (canShowBoth) view.chooseBoth(tab === 'both', !isTabLocal)
     if (tab === 'both') return
+    chosenTabs.add(frames[Number(tab)]!.shown.document)
     // The inspector must not explain a field that is hidden. A comparison shows it in its own tree.
     if (hasTree && findSelected() !== Number(tab)) selectionStore.getState().clear()
     onCurrent?.(Number(tab))
