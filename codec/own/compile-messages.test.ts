@@ -130,10 +130,10 @@ describe('a file decides a version', () => {
   })
 
   it('of an API whose sides begin later than 0, and at different versions', () => {
-    const [asked, answered] = NEW_API
+    const [request, response] = NEW_API
     use(
-      { ...asked!, text: asked!.text.replace('"0-1"', '"2-3"') },
-      { ...answered!, text: answered!.text.replace('"0-1"', '"3-5"') },
+      { ...request!, text: request!.text.replace('"0-1"', '"2-3"') },
+      { ...response!, text: response!.text.replace('"0-1"', '"3-5"') },
     )
     expect(getApi(9000)!.versions).toEqual({ lo: 2, hi: 5 })
     expect(bodyOf(exampleFrame(getApi(9000)!, 'request', 5))).toHaveProperty('seats')
