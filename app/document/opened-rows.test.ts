@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { encodeRecords, sameSpec, utf8Encode, type Edit } from '../../codec/index.ts'
-import { createByteDocument, type ByteDocument } from './byte-document.ts'
+import type { ByteDocument } from './byte-document.ts'
+import { createByteDocument } from './create-document.ts'
 import { layoutShown, layoutWith } from './shown-bytes.ts'
 
 const BATCH = 'records.batch[0]'

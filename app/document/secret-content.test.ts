@@ -8,7 +8,7 @@ import {
   utf8Encode,
   type Value,
 } from '../../codec/index.ts'
-import { createByteDocument } from './byte-document.ts'
+import { createByteDocument } from './create-document.ts'
 import { documentHasSecrets } from './secret-content.ts'
 import { NO_FORMATS, type Formats } from './source.ts'
 

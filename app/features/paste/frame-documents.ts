@@ -8,7 +8,8 @@ import {
   strongestOf,
   worstOf,
 } from '../../../codec/index.ts'
-import { type ByteDocument, createByteDocument, type DocumentState } from '../../document/byte-document.ts'
+import type { ByteDocument, DocumentState } from '../../document/byte-document.ts'
+import { createByteDocument } from '../../document/create-document.ts'
 import type { UndoHistory } from '../../document/history.ts'
 import { documentSecrecy } from '../../document/secret-content.ts'
 import { formatsOf } from '../../document/source.ts'

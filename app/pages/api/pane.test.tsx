@@ -3,7 +3,7 @@ import { renderToString } from 'react-dom/server'
 import { beforeAll, describe, expect, it, vi } from 'vitest'
 import { listApis, smallestFrame } from '../../../codec/index.ts'
 import { someApis } from '../../../codec/testdata/runs.ts'
-import { createByteDocument } from '../../document/byte-document.ts'
+import { createByteDocument } from '../../document/create-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import {
   choose,

@@ -1,7 +1,7 @@
 /** The exercise pages: the lists, and an exercise with its task, frame pane and verdict. */
 import { Fragment, useEffect, useId, useMemo, useState, type SyntheticEvent } from 'react'
 import { getApi, hexDigits, sameBytes, HEX_HINT } from '../../../codec/index.ts'
-import { createByteDocument } from '../../document/byte-document.ts'
+import { createByteDocument } from '../../document/create-document.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { Article, ArticleIndex } from '../../features/article/article.tsx'

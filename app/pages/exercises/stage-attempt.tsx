@@ -1,7 +1,7 @@
 /** A stage of the broker track: the request to send, the box for the response, and both frames in a pane. */
 import { useEffect, useMemo, useState } from 'react'
 import { hexEncode, sameBytes, textInBytes } from '../../../codec/index.ts'
-import { createByteDocument } from '../../document/byte-document.ts'
+import { createByteDocument } from '../../document/create-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { usePageCommands } from '../../routing/page-commands.ts'

@@ -1,7 +1,7 @@
 /** The panels beside a story's diagram: its introduction, each step with its state and bytes, and its ending. */
 import { type ReactNode, useMemo } from 'react'
 import { base64Decode, frameParts, type Lane, type Layout } from '../../../codec/index.ts'
-import { createByteDocument } from '../../document/byte-document.ts'
+import { createByteDocument } from '../../document/create-document.ts'
 import { Prose } from '../../features/article/prose.tsx'
 import { isWholeFrame, openExchange } from '../../features/share/open-exchange.ts'
 import { OpenLink } from '../../features/share/open-link.tsx'

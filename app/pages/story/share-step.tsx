@@ -1,7 +1,7 @@
 /** Shares a step of a story: as a link, an embed or a picture of the diagram so far, of its partitions or of its frames. */
 import { useState } from 'react'
 import { type Diagram, type Lane, visibleText, withStepTexts, withUsedLanes } from '../../../codec/index.ts'
-import { createByteDocument } from '../../document/byte-document.ts'
+import { createByteDocument } from '../../document/create-document.ts'
 import { DiagramPicture, StripPicture } from '../../features/share/diagram-picture.tsx'
 import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { closeShare } from '../../features/share/use-share.ts'

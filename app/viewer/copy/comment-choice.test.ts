@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { API, encodeFrame } from '../../../codec/index.ts'
-import { createByteDocument } from '../../document/byte-document.ts'
+import { createByteDocument } from '../../document/create-document.ts'
 import { isCommentedByDefault } from './comment-choice.ts'
 import { listParts } from './list-parts.ts'
 

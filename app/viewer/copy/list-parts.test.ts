@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { API, encodeFrame, encodeRecords, exampleFrame, getApi, type Side, utf8Encode } from '../../../codec/index.ts'
-import { type ByteDocument, createByteDocument } from '../../document/byte-document.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import { createByteDocument } from '../../document/create-document.ts'
 import { markSelectionIncidental, selectionStore } from '../../document/selection.ts'
 import { bytesOfPart, findFirstPart, listParts } from './list-parts.ts'
 

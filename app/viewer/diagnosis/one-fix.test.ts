@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { API, encodeFrame, hexEncode, type StructValue } from '../../../codec/index.ts'
-import { createByteDocument } from '../../document/byte-document.ts'
+import { createByteDocument } from '../../document/create-document.ts'
 import { messageStore } from '../../ui/messages.ts'
 import { applyFix } from './apply-fix.ts'
 import type { JudgedFrame } from './use-verdicts.ts'

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { getApi, SIDES } from '../../../codec/index.ts'
-import { createByteDocument } from '../../document/byte-document.ts'
+import { createByteDocument } from '../../document/create-document.ts'
 import { frameOf } from '../../document/examples.ts'
 import { chosenTabs, selectionStore } from '../../document/selection.ts'
 import { selectOnArrival } from './select-on-arrival.ts'

@@ -1,7 +1,8 @@
 /** The Fields view inside a text: an excerpt of a frame, and the explanation of its selected field. */
 import { useMemo } from 'react'
 import { frameParts, sameBytes, type FramePart, type FrameSpec, type Layout } from '../../../codec/index.ts'
-import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import { createByteDocument } from '../../document/create-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
 import { FigureInspector } from '../inspector/brief-inspector.tsx'

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { exampleFrame, getApi, type Edit, type Side } from '../../../codec/index.ts'
-import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import { createByteDocument } from '../../document/create-document.ts'
 import { findSideEffects } from './side-effects.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'

@@ -9,7 +9,7 @@ import {
   type StructValue,
   utf8Encode,
 } from '../../../codec/index.ts'
-import { createByteDocument } from '../../document/byte-document.ts'
+import { createByteDocument } from '../../document/create-document.ts'
 import { ALL_OPEN } from './expansion.ts'
 import { flattenLayout } from './flatten.ts'
 import { summarize, summaryText } from './row-summary.tsx'

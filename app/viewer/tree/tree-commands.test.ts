@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { encodeFrame, getMessage, sampleValue } from '../../../codec/index.ts'
-import { createByteDocument } from '../../document/byte-document.ts'
+import { createByteDocument } from '../../document/create-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { ALL_OPEN } from './expansion.ts'
 import { flattenLayout } from './flatten.ts'

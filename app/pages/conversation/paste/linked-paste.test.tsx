@@ -12,7 +12,7 @@ import {
   SIDES,
 } from '../../../../codec/index.ts'
 import { someApis } from '../../../../codec/testdata/runs.ts'
-import { createByteDocument } from '../../../document/byte-document.ts'
+import { createByteDocument } from '../../../document/create-document.ts'
 import type { DocumentSource } from '../../../document/source.ts'
 import { Paste } from '../../../features/paste/paste.ts'
 import { pasteHref } from '../../../features/share/paste-link.ts'

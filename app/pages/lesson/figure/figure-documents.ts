@@ -1,7 +1,8 @@
 /** The state of a figure: a document for each row. The rows share their linked fields and one undo history. */
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { applyEdit, decodeAs, openAllCompressed, sameBytes, sameSpec, valueOfRow } from '../../../../codec/index.ts'
-import { type ByteDocument, createByteDocument, type DocumentState } from '../../../document/byte-document.ts'
+import type { ByteDocument, DocumentState } from '../../../document/byte-document.ts'
+import { createByteDocument } from '../../../document/create-document.ts'
 import { createHistory } from '../../../document/history.ts'
 import type { OpenedRow } from '../../../document/opened-rows.ts'
 import { warn } from '../../../ui/messages.ts'

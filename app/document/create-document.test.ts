@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { editAndReport, hexDecode, hexEncode, spliced, type FrameSpec } from '../../codec/index.ts'
-import { createByteDocument, type ByteDocument } from './byte-document.ts'
+import type { ByteDocument } from './byte-document.ts'
+import { createByteDocument } from './create-document.ts'
 import { KEYSTROKE_PAUSE_MS } from './history.ts'
 
 const COMMIT = hexDecode('0003000000000000002affffffff00000000019000000000')!
