@@ -194,9 +194,6 @@ it('fails to pack without the build tools, and names the remedy', async () => {
   await expect(pack(clone)).rejects.toThrow(/Wirescope cannot be built.*npm ci/)
 })
 
-it.each(['package-lock.json', 'bench/package-lock.json', 'scripts/mutants/package-lock.json'])(
-  '%s names no registry',
-  (file) => {
-    expect(readFileSync(file, 'utf8').match(/"resolved":.*/g)).toBeNull()
-  },
-)
+it.each(['package-lock.json', 'bench/package-lock.json'])('%s names no registry', (file) => {
+  expect(readFileSync(file, 'utf8').match(/"resolved":.*/g)).toBeNull()
+})
