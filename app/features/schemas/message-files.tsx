@@ -59,19 +59,21 @@ export function MessageFiles({ onLeave }: { readonly onLeave: () => void }) {
           const name = visibleText(file.name)
           return (
             <li key={`${file.origin ?? ''} ${file.name}`}>
-              <code>{name}</code>
-              {used ? (
-                <a
-                  translate="no"
-                  href={apiHref(used.api.name, `?v=${used.versions.at(-1)!}&values=example&side=${used.side}`)}
-                  onClick={onLeave}
-                >
-                  {compiler.describeUse(used)}
-                </a>
-              ) : (
-                <span>not in use</span>
-              )}
-              {file.origin !== undefined && <span>{file.origin}</span>}
+              <div>
+                <code>{name}</code>
+                {used ? (
+                  <a
+                    translate="no"
+                    href={apiHref(used.api.name, `?v=${used.versions.at(-1)!}&values=example&side=${used.side}`)}
+                    onClick={onLeave}
+                  >
+                    {compiler.describeUse(used)}
+                  </a>
+                ) : (
+                  <span>not in use</span>
+                )}
+                {file.origin !== undefined && <span>{file.origin}</span>}
+              </div>
               {used && kept.some((other) => isSameFile(file, other)) && file.origin !== undefined && (
                 <Button aria-label={`Keep ${name}`} onClick={() => keep(file)}>
                   Keep
