@@ -115,10 +115,10 @@ const readFile = ({ name, text }: SchemaFile): DecidingFile | InvalidSchema | un
     }
   })
 
-const subjects = new WeakMap<SchemaFile, FileSubject | undefined>()
+const subjects = new WeakMap<SchemaFile, DecidingFile | undefined>()
 
 /** Undefined for a bad file, and for the schema of a header or a record. */
-export function findSubject(source: SchemaFile): FileSubject | undefined {
+export function findSubject(source: SchemaFile): (FileSubject & Pick<DecidingFile, 'schema'>) | undefined {
   if (!subjects.has(source)) {
     const file = withCatalog(undefined, () => readFile(source))
     subjects.set(source, file instanceof InvalidSchema ? undefined : file)

@@ -149,6 +149,21 @@ test('decodes, edits and shares an API of the user’s own', async ({ page, brow
   await embed.close()
 })
 
+test('names a pasted schema after its message, also if its keys are sorted', async ({ page }) => {
+  await openApi(page, 'Heartbeat', '?v=4')
+  const fields = [{ name: 'Seat', type: 'int32', versions: '0+' }]
+  for (const side of ['Request', 'Response']) {
+    const rest = { flexibleVersions: 'none', name: `Book${side}`, type: side.toLowerCase(), validVersions: '0' }
+    await pressPaste(page, JSON.stringify({ apiKey: 9001, fields, ...rest }))
+    await expect(page.locator('body')).toContainText(
+      side === 'Request' ? 'pasted-BookRequest.json' : 'Book v0 response',
+    )
+    await page.keyboard.press('Escape')
+  }
+  await page.goto('api/Book/?side=request')
+  await expect(schemaLine(page)).toContainText('pasted-BookRequest.json')
+})
+
 test('a stored document keeps the files that it uses', async ({ page }) => {
   await addFiles(page, NEW_API)
   await page.getByRole('link', { name: 'ReserveSeats v0-1 request' }).click()
@@ -216,6 +231,39 @@ test('an edit of a link’s schema is the user’s own', async ({ page, browser 
   await other.goto(new URL('../../api/Heartbeat/?v=4&values=example', other.url()).href)
   await expect(tree(other, 'request')).toContainText(/int64[^]*Zone/)
   await other.close()
+})
+
+test('Keep makes a link’s schema the user’s own, and its buttons fit a phone', async ({ page, browser }) => {
+  await openApi(page, 'Heartbeat', '?v=4')
+  await widenGeneration(page)
+  await expect(schemaLine(page)).toBeVisible()
+  const other = await openFresh(browser, await share(page))
+  await other.setViewportSize({ width: 390, height: 844 })
+  await schemaLine(other).getByRole('button', { name: 'Schemas' }).click()
+  const [keep, remove] = ['Keep', 'Remove'].map((name) => other.getByRole('button', { name: `${name} Heartbeat` }))
+  const [left, right] = [(await keep!.boundingBox())!, (await remove!.boundingBox())!]
+  expect(right.y + right.height / 2).toBeCloseTo(left.y + left.height / 2, 0)
+  await keep!.click()
+  await expect(keep!).toHaveCount(0)
+  await other.goto(new URL('../../api/Heartbeat/?v=4&values=example', other.url()).href)
+  await expect(schemaLine(other)).toContainText('your schema')
+  await expect(tree(other, 'request')).toContainText('int64')
+  await other.close()
+})
+
+test('shows the box with its buttons in a low window, and selects nothing after Apply', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 585 })
+  await openApi(page, 'Heartbeat', '?v=4&values=example')
+  const selected = tree(page, 'request').locator('[aria-selected=true]')
+  await tree(page, 'request').getByText('MemberId', { exact: true }).click()
+  await expect(selected).toHaveCount(1)
+  await showView(page, 'Schema')
+  await press(page, 'Edit')
+  for (const part of [textBox(page), panel(page).getByRole('button', { name: 'Apply', exact: true })])
+    await expect(part).toBeInViewport({ ratio: 0.99 })
+  await widenGeneration(page)
+  await expect(schemaLine(page)).toBeVisible()
+  await expect(selected).toHaveCount(0)
 })
 
 test('each text of a paste finds its own schema', async ({ page }) => {

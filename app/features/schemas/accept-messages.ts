@@ -30,9 +30,10 @@ export async function addMessages(files: readonly SchemaFile[], hasOtherFiles = 
 /** Resolves to an error message if the text is refused. */
 export async function addPastedMessage(text: string): Promise<string | undefined> {
   const { compileMessages, findSubject } = await loadCompiler()
-  const file = { name: `pasted-${/"name"\s*:\s*"(\w{1,100})/.exec(text)?.[1] ?? 'schema'}.json`, text }
-  const [problem] = findSubject(file) ? [] : compileMessages([file]).problems
-  if (problem) return formatSchemaProblem({ ...problem, file: 'Schema' })
-  await addMessages([file])
+  const unnamed = { name: 'Schema', text }
+  const subject = findSubject(unnamed)
+  const [problem] = subject ? [] : compileMessages([unnamed]).problems
+  if (problem) return formatSchemaProblem(problem)
+  await addMessages([{ name: `pasted-${subject?.schema.name ?? 'schema'}.json`, text }])
   return undefined
 }
