@@ -69,7 +69,8 @@ function listEdited(layout: Layout, before: Values, isWanted: (name: string) => 
     if (known?.has(value) || !isWanted(name)) return false
     const isBlank = BLANK_VALUES.has(value)
     if (isBlank && (!known || blanks.size >= MAX_LISTED_VALUES)) return false
-    ;(isBlank ? blanks : texts).add(`${name} ${truncate(formatValue(layout, row).text)}`)
+    const listed = isBlank ? blanks : texts
+    listed.add(`${name} ${truncate(formatValue(layout, row).text)}`)
     return texts.size >= MAX_LISTED_VALUES
   })
   return { texts: [...texts], blanks: [...blanks] }

@@ -43,7 +43,9 @@ function listRecognised(layout: Layout): Map<string, Range[]> {
   const found = new Map<string, Range[]>()
   for (let row = 0; row < layout.rowCount && recognisedLate.size > 0; row++) {
     const key = layout.isLeaf(row) && typeof layout.value(row) !== 'number' ? describeRow(layout, row) : ''
-    if (recognisedLate.has(key) && !found.get(key)?.push(rangeOf(layout, row))) found.set(key, [rangeOf(layout, row)])
+    if (!recognisedLate.has(key)) continue
+    if (!found.has(key)) found.set(key, [])
+    found.get(key)!.push(rangeOf(layout, row))
   }
   return found
 }
@@ -75,12 +77,19 @@ export function findSecretsToMask(frame: ShownFrame, shown: ShownFrame): Range[]
   const all = 'layout' in frame ? documentSecrets(frame) : findSecrets(layout)
   if (all.length === 0 && frame.formats.size === 0) withoutSecrets.set(frame.bytes, frame.formats)
   const own = all.filter(isSecret)
-  const late = frame === shown ? new Map<string, Range[]>() : listRecognised(layout)
+  const late = frame === shown ? [] : findLateSecrets(layout, shown)
+  return [...own, ...findChosenSecrets(layout, frame.formats), ...late]
+}
+
+/** The values of an earlier frame that were recognised as secrets only afterwards. */
+function findLateSecrets(earlier: Layout, shown: ShownFrame): Range[] {
+  const late = listRecognised(earlier)
+  if (late.size === 0) return []
+  const masked = findSecretsToMask(shown, shown)
+  const isVisible = ({ start }: Range): boolean => !masked.some((one) => one.start <= start && start < one.end)
   // A name can pass for a secret's while it is typed. A value that is shown unmasked by now is none.
-  const masked = late.size > 0 ? findSecretsToMask(shown, shown) : []
-  for (const [key, ranges] of late.size > 0 ? listRecognised(getLayout(shown)) : [])
-    if (ranges.some(({ start }) => !masked.some((one) => one.start <= start && start < one.end))) late.delete(key)
-  return [...own, ...findChosenSecrets(layout, frame.formats), ...[...late.values()].flat()]
+  for (const [key, ranges] of listRecognised(getLayout(shown))) if (ranges.some(isVisible)) late.delete(key)
+  return [...late.values()].flat()
 }
 
 /** Fewer asterisks in a row can be any value. */
@@ -90,8 +99,16 @@ const MIN_TELLING_LENGTH = 4
 export function lacksSecrets({ bytes, layout, maskedLengths }: DocumentState): boolean {
   if (!maskedLengths) return false
   const shortest = Math.min(...maskedLengths.filter((length) => length >= MIN_TELLING_LENGTH))
+  return isMasked(layout) || hasAsterisksInRow(bytes, shortest)
+}
+
+function hasAsterisksInRow(bytes: Uint8Array, count: number): boolean {
   let run = 0
-  return isMasked(layout) || bytes.some((byte) => (run = byte === ASTERISK ? run + 1 : 0) >= shortest)
+  for (const byte of bytes) {
+    run = byte === ASTERISK ? run + 1 : 0
+    if (run >= count) return true
+  }
+  return false
 }
 
 export const LACKS_SECRETS = 'Asterisks stand in place of a password or a token, which was masked.'

@@ -70,29 +70,26 @@ function isOnlyBytes(text: string, found: InputResult, part: Range = { start: 0,
   const isInPart = (ranges: readonly Range[]): boolean => overlaps(ranges, part.start, part.end)
   const own = items.filter(({ ranges }) => ranges.length === 0 || isInPart(ranges))
   const ownFrames = own.flatMap(({ index, count }) => frames.slice(index, index + count))
-  const isSkipped = isInPart(
-    parsed.skipped.filter(
-      ({ why, start, end }) =>
-        !DUMP_SKIPS.has(why) &&
-        !(
-          parsed.capture &&
-          text
-            .slice(start, end)
-            .trim()
-            .split('\n')
-            .every((line) => PACKET_LINE.test(line))
-        ),
-    ),
+  const isPacketLines = ({ start, end }: Range): boolean =>
+    text
+      .slice(start, end)
+      .trim()
+      .split('\n')
+      .every((line) => PACKET_LINE.test(line))
+  const wordSkips = parsed.skipped.filter(
+    (skip) => !DUMP_SKIPS.has(skip.why) && !(parsed.capture && isPacketLines(skip)),
   )
-  if (isSkipped || own.some(({ kind }) => kind === 'error')) return false
+  if (isInPart(wordSkips) || own.some(({ kind }) => kind === 'error')) return false
   if (ownFrames.some(({ isWords }) => isWords)) return false
   const hasBase64 = ownFrames.some((frame) => isReadBy(formOf(found, frame), 'base64'))
   const base64 = hasBase64 ? ownFrames.map(({ bytes }) => Math.ceil((4 * bytes.length) / 3)) : []
-  let room = base64.reduce((sum, length) => sum + length, 0)
+  let base64Left = base64.reduce((sum, length) => sum + length, 0)
   let characters: string | undefined
   for (const { 0: word, index } of pasted.matchAll(WORD)) {
     if (NUMBER.test(word) && !hasBase64) continue
-    if (DUMP_WORDS.has(word) || isInColumn(word, pasted, index) || (room -= word.length) >= 0) continue
+    if (DUMP_WORDS.has(word) || isInColumn(word, pasted, index)) continue
+    base64Left -= word.length
+    if (base64Left >= 0) continue
     characters ??= ownFrames.map(({ bytes }) => new TextDecoder('latin1').decode(bytes)).join('')
     if (word.length > MAX_COLUMN_LENGTH || !characters.includes(word)) return false
   }

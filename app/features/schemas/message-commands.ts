@@ -231,7 +231,8 @@ export function switchOn(file: SchemaFile): void {
   const switched = stored.map((one): StoredFile => {
     if (one.name === file.name) return { ...one, isOff: undefined }
     // An edit lies over the file that it began from.
-    return isFileOf(subject, one) && (isEdit(one) || !isEdit(file)) ? { ...one, isOff: true } : one
+    const isBase = isEdit(file) && !isEdit(one)
+    return isFileOf(subject, one) && !isBase ? { ...one, isOff: true } : one
   })
   changeLayers({
     stored: switched,

@@ -24,15 +24,9 @@ const isCapture = (): boolean => /[?&](?:capture|live|serve)\b/.test(currentUrl(
 function setAsideIfWrong({ subject: { apiKey = -1 }, problems }: Layout): void {
   const { compiler, kept, isChosen, setAside: keys } = messageSchemas.getState()
   const fitsOnlyKafka = problems.some(({ code }) => code === 'fits-kafka')
-  if (
-    compiler &&
-    fitsOnlyKafka &&
-    !isChosen &&
-    !isCapture() &&
-    !keys.includes(apiKey) &&
-    !hasApi(compiler, kept, apiKey)
-  )
-    setAside(apiKey)
+  if (!compiler || !fitsOnlyKafka || keys.includes(apiKey)) return
+  const isMeantForDocument = isChosen || hasApi(compiler, kept, apiKey)
+  if (!isMeantForDocument && !isCapture()) setAside(apiKey)
 }
 
 export function OwnSchemaLine() {

@@ -15,6 +15,12 @@ const INCOMPLETE: SendResult = {
 
 const MASKED: SendResult = { outcome: 'refused', message: `Not sent. ${LACKS_SECRETS} Type it again first.` }
 
+function findRefusal({ store }: ByteDocument, incomplete: Uint8Array | undefined): SendResult | undefined {
+  const state = store.getState()
+  if (incomplete && sameBytes(state.bytes, incomplete)) return INCOMPLETE
+  return lacksSecrets(state) ? MASKED : undefined
+}
+
 let firstLoad: Promise<void> | undefined
 let newestLoad = 0
 
@@ -76,8 +82,7 @@ export async function sendRequest(request: ByteDocument, incomplete?: Uint8Array
   const { bytes } = request.store.getState()
   const abort = new AbortController()
   const attempt = { bytes, cancel: () => abort.abort() }
-  const isIncomplete = incomplete !== undefined && sameBytes(bytes, incomplete)
-  const refusal = isIncomplete ? INCOMPLETE : lacksSecrets(request.store.getState()) ? MASKED : undefined
+  const refusal = findRefusal(request, incomplete)
   setAttempt(request, attempt)
   if (!refusal) {
     // Wait for the first lookup of the cluster, which says which node `--node` chose, and whether writes are allowed.

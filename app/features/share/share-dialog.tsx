@@ -124,10 +124,10 @@ function ShareChoices({
   const [secrets, setSecrets] = useState<(typeof SECRET_CHOICES)[number]['value']>('mask')
   const showSecrets = secrets === 'include'
   const subject = subjects.find(({ id }) => id === chosen)
-  const drawn = useMemo(
-    () => (mode !== 'picture' ? undefined : chosen === 'both' ? both : subject && toPictureSubject(subject)),
-    [mode, chosen, both, subject],
-  )
+  const drawn = useMemo(() => {
+    if (mode !== 'picture') return undefined
+    return chosen === 'both' ? both : subject && toPictureSubject(subject)
+  }, [mode, chosen, both, subject])
   return (
     <Dialog title="Share" onClose={onClose}>
       <div className="share-choices">

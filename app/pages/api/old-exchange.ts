@@ -42,7 +42,8 @@ export function upgradeExchange(old: OldExchange, api: ApiInfo, isImported: bool
     start.version <= api.versions.hi &&
     SIDES.every((side) => isStoredFrame(start[side]))
   // Imported frames that were stored without their start are their own.
-  const start = isValid(basis?.opened) ? basis!.opened : isImported ? old : undefined
+  const ownStart = isImported ? old : undefined
+  const start = isValid(basis?.opened) ? basis!.opened : ownStart
   const opened = start && {
     version: start.version,
     ...mapSides((side) => start[side] && frameAt(side, start.version, start[side])),

@@ -230,15 +230,10 @@ function writeUrlOnChange(exchange: EditorExchange, page: OpenPage, visit: Visit
   ]
   // The user may have changed something while the stored document was read, or in another history entry.
   const moved = exchange.version() !== (statedVersion(exchange.api) ?? defaultVersion(exchange.api))
-  if (
-    moved ||
-    page.name().record !== undefined ||
-    currentEntry()?.shown !== undefined ||
-    exchange.store.getState().filling !== statedFilling() ||
-    selectionStore.getState().selected !== null ||
-    SIDES.some(exchange.hasOwnBytes)
-  )
-    scheduleWrite()
+  const namesState = page.name().record !== undefined || currentEntry()?.shown !== undefined
+  const hasOtherValues = exchange.store.getState().filling !== statedFilling() || SIDES.some(exchange.hasOwnBytes)
+  const hasSelection = selectionStore.getState().selected !== null
+  if (moved || namesState || hasOtherValues || hasSelection) scheduleWrite()
   return () => {
     clearTimeout(timer)
     for (const stop of stops) stop()

@@ -286,7 +286,8 @@ function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
 /** Who would read the frame. */
 export const nameReader = ({ shown }: PaneFrame): string => {
   const { spec, layout } = shown.document.store.getState()
-  return layout.subject.schema?.own ? 'your schema' : spec.side === 'response' ? 'a client' : 'a broker'
+  if (layout.subject.schema?.own) return 'your schema'
+  return spec.side === 'response' ? 'a client' : 'a broker'
 }
 
 /** Whether grid and tree must not mark where decoding fails. */

@@ -131,20 +131,13 @@ function tell(state: JudgedState, assessment: Assessment, entry: Entry): Headlin
   const isMalformed = ranked.some(({ severity }) => isBroken(severity))
   const fault = asShown(state.layout, entry)
   const fix = findFix(state, entry)
-  const hasOtherId = isMalformed && ranked.some((one) => one !== entry && one.code === 'correlation-id')
-  const isPossible = !isMalformed && fix !== undefined && entry.explanation?.doubt !== undefined
+  const hasOtherId = ranked.some((one) => one !== entry && one.code === 'correlation-id')
+  const isPossible = fix !== undefined && entry.explanation?.doubt !== undefined
   const isOnlyNote = entry.kind === 'cause' && entry.severity === 'info'
-  return {
-    level: isMalformed ? 'error' : isOnlyNote ? 'ok' : 'warning',
-    title: fault.title,
-    note: hasOtherId
-      ? 'The correlation id does not match either.'
-      : isPossible
-        ? 'This is one possible cause.'
-        : undefined,
-    fault,
-    fix,
-  }
+  const told = { title: fault.title, fault, fix }
+  if (isMalformed)
+    return { ...told, level: 'error', note: hasOtherId ? 'The correlation id does not match either.' : undefined }
+  return { ...told, level: isOnlyNote ? 'ok' : 'warning', note: isPossible ? 'This is one possible cause.' : undefined }
 }
 
 /** The page knows better than a diagnosis if the user has just typed the mistake. */

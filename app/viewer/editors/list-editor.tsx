@@ -37,8 +37,11 @@ export function parseList(code: ValueCode, text: string): Parsed {
 const THOUSANDS = /\d[ ,]+0\d\d\b|(?:^|\s)[-+\u2212]?\d{1,3}(?:,\d{3})+(?![^\s,]|,\d)/
 const AMBIGUOUS = 'write one number as 1000, and several as 1, 2'
 
-const mayBeOneNumber = (code: ValueCode, text: string): boolean =>
-  !text.includes('[') && (THOUSANDS.test(text) || (isFloating(code) && /\d,\d/.test(text)))
+function mayBeOneNumber(code: ValueCode, text: string): boolean {
+  if (text.includes('[')) return false
+  const hasDecimalComma = isFloating(code) && /\d,\d/.test(text)
+  return hasDecimalComma || THOUSANDS.test(text)
+}
 
 function parseStrings(text: string): Parsed {
   const refusal = { message: 'strings in quotes are needed: "a", "b"' }

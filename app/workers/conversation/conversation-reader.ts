@@ -256,6 +256,15 @@ export class ConversationReader {
     return this.#shown.rows.slowest()
   }
 
+  /** The first frame of each. */
+  #listExchanges(scope: ExportScope): readonly number[] {
+    const { rows, all } = this.#shown
+    if (typeof scope === 'number') return [scope]
+    if (scope === 'messages')
+      return all.firstFrames().filter((frame) => this.#stored.list.kind(frame) !== 'printed-record')
+    return scope === 'records' ? this.records.addExchanges(rows.firstFrames()) : rows.firstFrames()
+  }
+
   /** Exchanges as a file. */
   async export(format: ExportForm, scope: ExportScope = 'list', showSecrets = false): Promise<Blob> {
     const isSingle = typeof scope === 'number'
@@ -265,12 +274,7 @@ export class ConversationReader {
       throw new Error('Nothing was saved, because the filter changed before its search had ended.')
     const { rows, all } = this.#shown
     const { list } = this.#stored
-    const listed = isSingle
-      ? [scope]
-      : scope === 'messages'
-        ? all.firstFrames().filter((frame) => list.kind(frame) !== 'printed-record')
-        : rows.firstFrames()
-    const exchanges = scope === 'records' ? this.records.addExchanges(listed) : listed
+    const exchanges = this.#listExchanges(scope)
     const isEmpty = exchanges.length === 0 && (format !== 'pcapng' || rows.failures === 0)
     if (isEmpty) throw new Error('Nothing was saved, because the list is empty.')
     const attempts = all.failures > 0 && !isSingle ? list.connections : []

@@ -64,8 +64,9 @@ async function addRecord(
   const size = sumOf(files, (file) => file.size)
   if (size > MAX_STORED_FILE_BYTES) return 'too-large'
   const known = await storedDocuments.find(document)
-  // A second copy would need room again. And `wirescope serve` can have served a text, now edited, at this URL.
-  if (known && (known.kind === 'edited' || (known.title === name && known.size === size))) return undefined
+  const isStored = known?.title === name && known.size === size
+  // `wirescope serve` can have served a text, now edited, at this URL.
+  if (isStored || known?.kind === 'edited') return undefined
   const about = log ? 'Log files' : formatQuantity(exchanges, 'exchange')
   const info = { id: newId(), href: captureHref(name), title: name, about, size, kind: 'file' } as const
   const place = known ? { document: documentOf(known), continues: [keyOf(known)] } : { document, continues: [] }

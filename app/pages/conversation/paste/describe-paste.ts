@@ -100,9 +100,9 @@ function nameFrame(selected: FoundFrame, document: ByteDocument): string {
     return `${nameSpec({ ...spec, version: undefined })} ${selected.openVersions}`
   const hasName = bytes.length > 0 && (spec.apiKey !== undefined || !isFramed(spec))
   const isNamed = (isPart(spec) ? chosen?.format : chosen?.apiKey) !== undefined
-  const isGuess = hasName && (chosen ? isGuessed(spec, selected) && !isNamed : isAsFound && !selected.sure)
+  const isUnsure = chosen ? isGuessed(spec, selected) && !isNamed : isAsFound && !selected.sure
   const name = nameReading({ spec, bytes }, selected)
-  return isGuess ? `Probably ${asPartOfSentence(name)}` : name
+  return hasName && isUnsure ? `Probably ${asPartOfSentence(name)}` : name
 }
 
 /** A few elements fit many versions alike. Unless one was chosen, the name of a part has them all. */

@@ -66,8 +66,8 @@ export function changeText(paste: Paste, text: string, isTyped: boolean, replace
   const added = replaced
     ? { start: replaced.start, end: replaced.end + text.length - before.length }
     : findChange(before, text)
-  const foreign = isTyped ? undefined : pasted === 'all' ? pasted : added
-  paste.change({ input: text, pasted, foreign, isKeystroke: isRetyped(before, text) })
+  const inserted = pasted === 'all' ? pasted : added
+  paste.change({ input: text, pasted, foreign: isTyped ? undefined : inserted, isKeystroke: isRetyped(before, text) })
 }
 
 function findPasted(before: string, text: string, replaced: Range | undefined): Range | 'all' | undefined {

@@ -132,6 +132,7 @@ function writePaste(
     place === 'record' ? writeWhole(writer) : { ...writeDerived(kept, writer, pasted), derived: { tabText } }
   const { size, values, isMasked } = writer.describe(hasEdits)
   const isUnlisted = place !== 'record' && kept.length === 0
+  const uneditedKind = file ? 'file' : 'paste'
   const about = place === 'record' ? describeContent(found!) : describeFrames(kept)
   return {
     href: PASTE_HREF,
@@ -139,7 +140,7 @@ function writePaste(
     about,
     size:
       measureInput(content.input) + (place === 'record' ? size : sumOf(content.edited, ({ bytes }) => bytes.length)),
-    kind: hasEdits && !isUnlisted ? 'edited' : file ? 'file' : 'paste',
+    kind: hasEdits && !isUnlisted ? 'edited' : uneditedKind,
     values,
     isMasked,
     isUnlisted,
@@ -177,11 +178,12 @@ function writeDerived(frames: readonly Frame[], writer: FrameWriter, pasted: Pas
       )
     : writeFrames(kept)
   const isJson = typeof input === 'string' && input.startsWith('{')
-  // Hex does not say of which API a response is. The checksum is that of masked bytes, or it would confirm a guess.
+  // Hex does not say of which API a response is.
+  const isNamedByText = ({ spec, partner }: FoundFrame): boolean =>
+    isJson || spec.side === 'request' || partner !== undefined
+  // The checksum is that of masked bytes, or it would confirm a guess.
   const edited = kept.flatMap(({ frame, source, isPlain }, index) =>
-    isPlain && (isJson || frame.spec.side === 'request' || frame.partner !== undefined)
-      ? []
-      : { ...source, index, found: crc32c(source.bytes) },
+    isPlain && isNamedByText(frame) ? [] : { ...source, index, found: crc32c(source.bytes) },
   )
   const selected = kept.findIndex(({ frame }) => frame === pasted.found?.frames[pasted.selected])
   return {

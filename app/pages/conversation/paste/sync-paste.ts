@@ -81,8 +81,9 @@ export function syncPaste(paste: Paste, visit: Visit, onReady: () => void, onRea
 function watchPastes(paste: Paste): void {
   let read: string | undefined
   paste.store.subscribe(({ status, text, file, unjudged }, before) => {
-    const hasOtherInput = (unjudged !== null || text === '') && (text !== before.text || file !== before.file)
-    if (hasOtherInput) viewStore.getState().showSecrets(false)
+    const isPastedOrCleared = unjudged !== null || text === ''
+    const hasOtherInput = text !== before.text || file !== before.file
+    if (isPastedOrCleared && hasOtherInput) viewStore.getState().showSecrets(false)
     if (status !== 'read' || text === read) return
     // A reload can come at once, and browsers do not wait for a write that begins then.
     if (read === undefined || !isRetyped(read, text)) setTimeout(() => void flushWrites())

@@ -14,8 +14,10 @@ interface Entry<Content> {
   readonly content: Content
 }
 
-const toJson = (_: string, value: unknown): unknown =>
-  value instanceof Uint8Array ? { $bytes: base64Encode(value) } : value instanceof Map ? { $map: [...value] } : value
+function toJson(_: string, value: unknown): unknown {
+  if (value instanceof Uint8Array) return { $bytes: base64Encode(value) }
+  return value instanceof Map ? { $map: [...value] } : value
+}
 
 function fromJson(_: string, value: { $bytes?: string; $map?: [string, string][] } | null): unknown {
   if (value?.$bytes !== undefined) return base64Decode(value.$bytes)
@@ -38,8 +40,10 @@ export class TabText<Content> {
     const json = JSON.stringify({ ids, content } satisfies Entry<Content>, toJson)
     this.remove()
     this.#ids = ids
+    if (json.length > 2 * MAX_TAB_TEXT_LENGTH) return undefined
     try {
-      for (const older of json.length > 2 * MAX_TAB_TEXT_LENGTH ? [] : [...listKeys(), undefined])
+      // Each failed attempt makes room by removing the oldest text.
+      for (const older of [...listKeys(), undefined])
         try {
           sessionStorage.setItem(KEY_PREFIX + ids[0]!, json)
           return ids[0]
