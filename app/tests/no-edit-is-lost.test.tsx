@@ -6,7 +6,7 @@
 import * as fc from 'fast-check'
 import { expect, it, vi } from 'vitest'
 import { decodeAs, exampleFrame, getApi, hexText, type Side, SIDES } from '../../codec/index.ts'
-import { runs } from '../../codec/testdata/runs.ts'
+import { lawRuns } from '../../codec/testdata/runs.ts'
 import type { ByteDocument } from '../document/byte-document.ts'
 import { createStoredDocuments, type StoredInfo } from '../document/stored-documents.ts'
 import { convertFrame } from '../features/compare/convert-frame.ts'
@@ -313,20 +313,24 @@ const action = fc.tuple(
   fc.nat(47),
 )
 
-it.each([1, 3, 500])('loses no edit and lists no other state, in two tabs, from %i stored documents', async (count) => {
-  await fc.assert(
-    fc.property(fc.array(action, { maxLength: 50, size: 'max' }), async (actions) => {
-      const browser = await createBrowser(count)
-      try {
-        for (const one of actions) await browser.act(...one)
-        await browser.save()
-      } finally {
-        await browser.close()
-      }
-    }),
-    { numRuns: runs(count === 500 ? 16 : 480) },
-  )
-})
+it.each([1, 3, 500])(
+  'loses no edit and lists no other state, in two tabs, from %i stored documents',
+  { tags: 'law' },
+  async (count) => {
+    await fc.assert(
+      fc.property(fc.array(action, { maxLength: 50, size: 'max' }), async (actions) => {
+        const browser = await createBrowser(count)
+        try {
+          for (const one of actions) await browser.act(...one)
+          await browser.save()
+        } finally {
+          await browser.close()
+        }
+      }),
+      { numRuns: lawRuns(count === 500 ? 16 : 480) },
+    )
+  },
+)
 
 it.each(['duplicate', 'reload'])('a removed document stays removed after Back and a %s', async (load) => {
   const browser = await createBrowser(1)

@@ -2,7 +2,7 @@
 // @module-tag slow
 import { afterEach, describe, expect, it } from 'vitest'
 import { exampleFrame, getApi, hexEncode, hexText, type Range, utf8Encode, encodeFrame } from '../../codec/index.ts'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { lawCases, someOf } from '../../codec/testdata/runs.ts'
 import type { Paste } from '../features/paste/paste.ts'
 import { PASTE_SAMPLES } from '../features/paste/sample-texts.ts'
 import { BrowserTab, listDocuments, spellOut } from '../testing/browser-tab.ts'
@@ -68,13 +68,13 @@ const spellFrames = (pastes: readonly Paste[]): string =>
 
 afterEach(() => sessionStorage.clear())
 
-describe.each([...SAMPLES, HEX, TCPDUMP, `sent ${LITERAL}\n`].map((text, i) => [i, text] as const))(
+describe.each(lawCases([...SAMPLES, HEX, TCPDUMP, `sent ${LITERAL}\n`].map((text, i) => [i, text] as const)))(
   'sample text %i',
   (_, text) => {
     const places = [...text.matchAll(/^|$|(?<=[ ",])/gm)].map(({ index }) => index)
 
-    it.each(WORDS)('stores %s from no place', async (word) => {
-      for (const at of [0, text.length, ...someOf(places)])
+    it.each(WORDS)('stores %s from no place', { tags: 'law' }, async (word) => {
+      for (const at of [0, text.length, ...lawCases(someOf(places))])
         for (const isOnePaste of [true, false]) {
           const page = await openDecode()
           const added = ` ${word} `

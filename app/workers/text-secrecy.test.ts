@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { encodeFrame, hexEncode, utf8Encode } from '../../codec/index.ts'
 import { readText } from './engine.ts'
+import { lawCases } from '../../codec/testdata/runs.ts'
 
 const PASSWORD = 'Zq7madeUpVcNpjH9xKw4Lm2Rt6'
 const header = { correlationId: 1, clientId: 'app' }
@@ -68,7 +69,7 @@ async function listVerdicts(
   return verdicts
 }
 
-describe.each(Object.keys({ ...IN_LINE, ...DUMPS }))('a truncated frame as %s', (form) => {
+describe.each(lawCases(Object.keys({ ...IN_LINE, ...DUMPS })))('a truncated frame as %s', { tags: 'law' }, (form) => {
   it('has the secret of a login', async () => {
     const verdicts = await listVerdicts(LOGIN, form, form in DUMPS ? LINES : [...LINES, ...WORDS], 'hasSecretBytes')
     expect(verdicts.filter(({ hasSecrets }) => !hasSecrets)).toEqual([])

@@ -5,7 +5,7 @@ import { hexEncode, int32At, withShortPaths } from '../../codec/index.ts'
 import { generateTrials, layoutOf, seededPick, type Trial } from '../../codec/testdata/diagnosis-trials.ts'
 import { generateLoopTrials } from '../../codec/testdata/loop-trials.ts'
 import { type Recorded, RECORDED } from '../../codec/testdata/recorded-frames.ts'
-import { runs } from '../../codec/testdata/runs.ts'
+import { lawRuns, runs } from '../../codec/testdata/runs.ts'
 import { generateSlips, SLIPS } from '../../codec/testdata/slip-trials.ts'
 import { pcapFile } from '../../codec/testdata/traffic/files.ts'
 import { exchanges, scripted, type Step, toPackets } from '../../codec/testdata/traffic/scripted.ts'
@@ -95,7 +95,7 @@ async function expectAll(trials: Iterable<Trial>): Promise<void> {
 }
 
 describe('a frame is malformed in a capture exactly if it is so in a paste, and for the same first cause', () => {
-  it('with one mistake', () => expectAll(generateTrials(RECORDED, 1, runs(800), SEED)))
+  it('with one mistake', { tags: 'law' }, () => expectAll(generateTrials(RECORDED, 1, lawRuns(800), SEED)))
 
   it.each(SLIPS)('with the slip: $name', ({ slip }) => expectAll(generateSlips(RECORDED, slip, runs(120), SEED)))
 
@@ -114,9 +114,9 @@ describe('a frame is malformed in a capture exactly if it is so in a paste, and 
   })
 })
 
-it('never calls a sound frame malformed that is cut, or has a gap', async () => {
+it('never calls a sound frame malformed that is cut, or has a gap', { tags: 'law' }, async () => {
   const pick = seededPick(SEED)
-  for (let run = 0; run < runs(800); run++) {
+  for (let run = 0; run < lawRuns(800); run++) {
     const frame = pick(RECORDED)
     const { bytes } = frame
     const offsets = Array.from({ length: bytes.length - 1 }, (_, i) => i + 1)

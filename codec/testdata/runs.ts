@@ -38,6 +38,14 @@ export const someApis = <T extends { readonly name: string }>(all: readonly T[])
 export const spreadOver = <T>(all: readonly T[], count: number): readonly T[] =>
   all.filter((_, i) => i % Math.ceil(all.length / count) === 0)
 
+const IS_QUICK = process.env.TEST_QUICK === '1'
+
+/** Like `runs`, for a test with the tag `law`. `npm test` runs that even in a slow file, but only this often. */
+export const lawRuns = (all: number): number => (IS_QUICK ? Math.ceil(all / 64) : runs(all))
+
+/** The cases of such a test: three in `npm test`, and otherwise all. */
+export const lawCases = <T>(all: readonly T[]): readonly T[] => (IS_QUICK ? spreadOver(all, 3) : all)
+
 /** Computes once for each name, so that the tests of a file share the analysis of a recording. */
 export function memoize<T>(compute: (name: string) => T): (name: string) => T {
   const results = new Map<string, T>()

@@ -15,3 +15,7 @@ it.each(['app/a.test.tsx', 'e2e/package/a.test.ts', 'scripts/a.test.ts'])('%s is
   expect(isQuickFile(path, '')).toBe(false)
   expect(isQuickFile(path, tagged('main'))).toBe(true)
 })
+
+it.each(['codec/a.test.ts', 'app/a.test.tsx'])('%s is opened for its law, although it is marked slow', (path) => {
+  expect(isQuickFile(path, `${tagged('slow')}it('a', { tags: 'law' })`)).toBe(true)
+})

@@ -6,5 +6,9 @@ const SLOW_KINDS = /\.tsx$|^(?:e2e|scripts|bench)\//
 const hasModuleTag = (source: string, tag: string): boolean =>
   new RegExp(String.raw`(?://|\*)\s*@module-tag\s+${tag}\b`).test(source)
 
-export const isQuickFile = (path: string, source: string): boolean =>
-  SLOW_KINDS.test(path) ? hasModuleTag(source, 'main') : !hasModuleTag(source, 'slow')
+export function isQuickFile(path: string, source: string): boolean {
+  const isSlow = hasModuleTag(source, 'slow')
+  // The tag filter then leaves only its laws.
+  if (isSlow) return /\btags: 'law'/.test(source)
+  return !SLOW_KINDS.test(path) || hasModuleTag(source, 'main')
+}

@@ -57,7 +57,7 @@ const ifQuick = (option) => (isQuick ? ` ${option}` : '')
 /** @param {string} name @returns {Stage} */
 const vitest = (name) => ({
   name,
-  script: `test:${name} -- --reporter=default --reporter=json --outputFile.json=${REPORTS}/${name}.json${ifQuick('--tags-filter "not slow"')}`,
+  script: `test:${name} -- --reporter=default --reporter=json --outputFile.json=${REPORTS}/${name}.json${ifQuick('--tags-filter "law or not slow"')}`,
   read: (report) => ({
     ...reports.countVitest(report),
     failures: reports.failuresInVitest(report),

@@ -7,6 +7,7 @@ import { listRecordings } from '../../../codec/testdata/recordings.ts'
 import { Scene, toCapture } from '../../../codec/testdata/scene.ts'
 import { fetch, onTopic, times } from '../../../codec/testdata/scene-steps.ts'
 import { runWith } from '../../testing/fake-io.ts'
+import { lawCases } from '../../../codec/testdata/runs.ts'
 
 const linesOf = async (input: Uint8Array, ...args: string[]): Promise<string[]> =>
   (await runWith(args, input)).out.split('\n').slice(0, -1)
@@ -15,8 +16,8 @@ const linesOf = async (input: Uint8Array, ...args: string[]): Promise<string[]> 
 const shows = (line: string, mark: string): boolean =>
   /(?: \[[^\]]*\])*$/.exec(line.slice(-200))![0].includes(`[${mark}]`)
 
-describe.each(listRecordings())('%s', (path) => {
-  it('has exactly the rows with a mark selected by it, and the others by its negation', async () => {
+describe.each(lawCases(listRecordings()))('%s', (path) => {
+  it('has exactly the rows with a mark selected by it, and the others by its negation', { tags: 'law' }, async () => {
     const input = readFileSync(path)
     const all = await linesOf(input, 'records')
     for (const mark of ['aborted', 'committed', 'tombstone']) {

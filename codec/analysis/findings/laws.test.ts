@@ -14,7 +14,7 @@ import {
   Traffic,
 } from '../../index.ts'
 import { ALL_CAPTURES, cutStart, readPackets } from '../../testdata/cut-captures.ts'
-import { memoize, someOf, TEST_ALL } from '../../testdata/runs.ts'
+import { lawCases, memoize, someOf, TEST_ALL } from '../../testdata/runs.ts'
 import { hasCode } from './codes.ts'
 import { sharedTime } from './episodes.ts'
 import { rankOf } from './finding.ts'
@@ -75,7 +75,7 @@ const WITHOUT_THEIR_CAUSE: Readonly<Record<string, string>> = {
 const PINNED =
   /busy-cluster|failing-clients|tls12-chacha20|sasl-session-expired|healthy-skip-backlog|captures\/transaction/
 
-describe.each(someOf(ALL_CAPTURES, (path) => PINNED.test(path)))('%s', (path) => {
+describe.each(lawCases(someOf(ALL_CAPTURES, (path) => PINNED.test(path))))('%s', { tags: 'law' }, (path) => {
   it('has the same summary if the page asks after every chunk', async () => {
     const analysis = new ConversationAnalysis(new FrameList())
     const { inspection, list } = analysis

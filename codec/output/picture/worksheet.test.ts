@@ -15,7 +15,7 @@ import { exampleFrames, recordedFrames, type SoundFrame } from '../../testdata/d
 import { example, layOut } from '../../testdata/example-messages.ts'
 import { listPictureFaults, listTexts } from '../../testdata/picture-faults.ts'
 import { findLeak, MESSAGE_KINDS, withRecords } from '../../testdata/planted-secrets.ts'
-import { runs } from '../../testdata/runs.ts'
+import { lawRuns } from '../../testdata/runs.ts'
 import { framePicture, PICTURE_LOOKS, type PictureOptions } from './frame-picture.ts'
 import { type Blank, BLANKS, type Picture } from './shapes.ts'
 import { shownParts } from './shown-parts.ts'
@@ -71,9 +71,9 @@ const draw = (sheet: Sheet, blank: readonly Blank[]): Picture => framePicture(sh
 const fieldsOf = ({ layout, part }: Sheet) =>
   shownParts(layout, part ?? { start: 0, end: layout.bytes.length }, false).filter(({ isSummary }) => !isSummary)
 const law = (check: (sheet: Sheet, blank: Blank[]) => void) =>
-  fc.assert(fc.property(anySheet, anyBlanks, check), { numRuns: runs(1600) })
+  fc.assert(fc.property(anySheet, anyBlanks, check), { numRuns: lawRuns(1600) })
 
-describe('a worksheet of any frame', () => {
+describe('a worksheet of any frame', { tags: 'law' }, () => {
   it('has no name that is blank, outside the strings that the frame holds', () =>
     law((sheet, blank) => {
       const picture = draw(sheet, [...blank, 'names'])
