@@ -10,9 +10,7 @@ const load = (entry) => import(pathToFileURL(join(BUILD, 'lib', entry)).href)
 
 /** @type {typeof import('../lib/index.js')} */
 export const {
-  compareFrames,
   crc32c,
-  decodeFrame,
   decodeMessage,
   decodeRecords,
   diagnose,

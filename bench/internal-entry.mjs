@@ -2,8 +2,6 @@
 export {
   decodeFrame,
   decompress,
-  exampleFrame,
-  judgeLayout,
   loadSchemas,
   parseInput,
   PcapngWriter,

@@ -17,8 +17,6 @@ await build({
 export const {
   decodeFrame,
   decompress,
-  exampleFrame,
-  judgeLayout,
   loadSchemas,
   parseInput,
   PcapngWriter,

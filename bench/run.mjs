@@ -1,6 +1,6 @@
 /**
  * `npm run bench`: one table with the speed of Wirescope beside other programs and beside its goals. `-- --json` prints the
- * rows as JSON, `-- --only records,metadata` measures only these groups, and `-- --against FOLDER` also measures a built
+ * rows as JSON, `-- --only clients,start` measures only these groups, and `-- --against FOLDER` also measures a built
  * checkout of the last release, and compares every time and amount of memory with it. docs/internals/benchmarks.md explains the table.
  *
  * The two builds run at the same time, and on one core where `taskset` can pin them. So a change in the machine's speed
@@ -24,23 +24,16 @@ const findGroup = (group) =>
 
 /** Each is a file in groups/. */
 const GROUPS = [
-  'records',
-  'metadata',
   'clients',
   'large',
   'keys',
   'compression',
   'start',
-  'command',
   'hostile',
   'text',
   'diagnosis',
-  'verdict',
-  'compare',
   'captures',
   'mix',
-  'segments',
-  'malformed',
   'model',
   'tls',
   'values',
@@ -49,10 +42,9 @@ const GROUPS = [
   'growth',
   'restarts',
   'odd-values',
-  'tool-output',
 ]
-/** `keys` compares the builds itself, `growth` compares inputs, and the others measure this checkout's sources. */
-const RUN_ONCE = ['keys', 'growth', 'values', 'verdict']
+/** `keys` compares the builds itself, `growth` compares inputs, and `values` measures this checkout's sources. */
+const RUN_ONCE = ['keys', 'growth', 'values']
 /** The pipe on which the two builds wait for each other. */
 const PEER_FD = 3
 

@@ -1,7 +1,6 @@
 /** Does the work of the bench with the built library of Wirescope, through its public API. */
 import {
   decodeMessage,
-  decodeRecords,
   encodeFrame,
   encodeMessage,
   encodeRecords,
@@ -14,18 +13,12 @@ import { Checksum } from './checksum.mjs'
 
 const response = getMessage('MetadataResponse')
 
-/** @returns {object} a Layout with a row for every field of every record, and no values */
-export const layOutBatch = (bytes) => decodeRecords(bytes)
-
 /** @returns {Promise<object[]>} the records of the only batch, as views; the CRC is verified */
 export async function decodeBatch(bytes) {
   const batches = []
   for await (const records of recordsIn(bytes).batches()) batches.push(records)
   return batches[0]
 }
-
-/** @returns {object} a Layout with a row for every field, and no values */
-export const layOutMetadata = (bytes, version) => decodeMessage(response, version, bytes)
 
 /** @returns {object} the whole response */
 export const decodeMetadata = (bytes, version) => messageValue(response, version, bytes)
