@@ -1,5 +1,5 @@
 /** Prints what a conversation writer has written, promptly also when the input is live. */
-import type { ConversationWriter } from '../../codec/index.ts'
+import { type ConversationWriter, formatCount } from '../../codec/index.ts'
 import type { Io } from '../process/io.ts'
 
 /** How long JSON lines wait for input that may close their connection. The writer learns of pauses in these steps. */
@@ -55,6 +55,12 @@ export class Printer {
       this.#beforeOutput?.()
       this.#io.note(`${note} --format pcapng keeps every close.`)
     }
+    const unmarked = this.#writer.unmarkedExchanges
+    if (unmarked === 0) return
+    this.#beforeOutput?.()
+    this.#io.note(
+      `${formatCount(unmarked, 'exchange was', 'exchanges were')} left out after the last line was printed. The lines do not say so, and their findings can differ. --format pcapng records every gap.`,
+    )
   }
 
   async #flush(): Promise<void> {

@@ -358,6 +358,17 @@ it.each([
   expect(/lack \d+ failed connection/.test(notes)).toBe(lacksAny)
 })
 
+it.each([
+  ['retry-duplicate', ['--filter=Produce', '-f', 'pcapng'], true],
+  ['retry-duplicate', ['--filter=Produce', '-f', 'jsonl'], true],
+  ['retry-duplicate', ['-f', 'pcapng'], false],
+  ['retry-duplicate', ['--filter=Produce'], false],
+  ['replication', ['--filter=time>=0s', '-f', 'pcapng'], false],
+])('says whether saving the story %s with %j reorders the two sides of a proxy', async (name, options, isReordered) => {
+  const { notes } = await runWith(['frames', ...options], readFileSync(`public/captures/stories/${name}.pcap.gz`))
+  expect(notes.includes('both sides of a proxy')).toBe(isReordered)
+})
+
 it("takes a proxy's copy of a request for no retry", async () => {
   const { out } = await runWith(['frames', '--filter=retry Produce client=retry-producer'], read('six-stories'))
   expect(out.trim().split('\n')).toEqual([expect.stringMatching(/:21531 .* Retry after no response/)])

@@ -39,7 +39,13 @@ function writeExchange(options: WriterOptions, missing = 0) {
     stream.end(5e5, { peer: 1, reset: true, time: 5e5 })
     writer.close(connection)
   }
-  return { writer, text, reset, lines: () => (text().match(/.+/g) ?? []).map((line) => JSON.parse(line) as unknown) }
+  return {
+    writer,
+    list,
+    text,
+    reset,
+    lines: () => (text().match(/.+/g) ?? []).map((line) => JSON.parse(line) as unknown),
+  }
 }
 
 it('holds the newest line of a connection for its close', () => {
@@ -55,6 +61,17 @@ it('counts a close that comes after its line was released', () => {
   expect(lines()).toHaveLength(2)
   reset()
   expect([lines(), writer.lateCloses]).toEqual([[], 1])
+})
+
+it.each([
+  [true, 1],
+  [false, 0],
+])('counts an omitted exchange that no line can mark (released: %s)', (isReleased, count) => {
+  const { writer, list } = writeExchange({ format: 'jsonl', holdsLastLine: true })
+  if (isReleased) writer.release()
+  writer.omit({ list, request: 0, response: 1, facts: () => [] })
+  writer.end()
+  expect(writer.unmarkedExchanges).toBe(count)
 })
 
 it('pairs the response to a truncated request', () => {

@@ -22,6 +22,7 @@ import { RecordNotes, SECRETS_OPTION_ADVICE } from '../../analysis/filter/record
 import type { ConversationFormat, WriterOptions } from './writer-options.ts'
 import { WriterRecords } from './writer-records.ts'
 import { OmissionLog, type OmittedExchange } from './omission-log.ts'
+import { ProxyOrder } from './proxy-order.ts'
 import { joinMarks, type UnseenMark } from '../../conversation/unseen-mark.ts'
 
 /** Thrown when a log segment or another file of a broker is to be written as pcapng. */
@@ -49,6 +50,8 @@ export class ConversationWriter {
   readonly #packets: PcapngWriter | undefined
   /** Undefined if the format has no marks. */
   readonly #omissions: OmissionLog | undefined
+  /** Undefined if the format has no connections. */
+  readonly #proxyOrder: ProxyOrder | undefined
   readonly #deferredCloses: Connection[] = []
   readonly #exchangeLines: ExchangeLines
   readonly #records: WriterRecords | undefined
@@ -62,6 +65,7 @@ export class ConversationWriter {
   #timelyNames = 0
   #hasMatches = false
   #writtenFrames = 0
+  #unmarkedExchanges = 0
   #notes: ConversationNotes | undefined
   #parts: Uint8Array[] = []
   #text = ''
@@ -89,7 +93,10 @@ export class ConversationWriter {
       this.#undecided = new TransactionQueue(this.#records.reader, this.#records.notes, usesTransactions)
     if (format === 'jsonl') this.#lines = new JsonLines(list, options.holdsLastLine === true || terms.length > 0)
     if (format === 'pcapng') this.#parts.push((this.#packets = new PcapngWriter(list)).head)
-    if (this.#lines ?? this.#packets) this.#omissions = new OmissionLog(list)
+    if (this.#lines ?? this.#packets) {
+      this.#omissions = new OmissionLog(list)
+      this.#proxyOrder = new ProxyOrder(list)
+    }
   }
 
   /** Connections that closed after their last JSON line was released, so that it lacks `closed`. */
@@ -103,6 +110,14 @@ export class ConversationWriter {
     return count === 0
       ? []
       : [`"closed" is missing for ${formatQuantity(count, 'connection')} whose last line was already printed.`]
+  }
+
+  /**
+   * Exchanges that were left out after the last JSON line was released, so that no mark counts them.
+   * @internal
+   */
+  get unmarkedExchanges(): number {
+    return this.#unmarkedExchanges
   }
 
   /** Consumes frames in the order of the list. Without a filter, JSON Lines, pcapng and raw can be given any subset. */
@@ -223,6 +238,7 @@ export class ConversationWriter {
     const { tapEnds, endTime, length } = this.#list
     if (this.#packets && this.#writtenFrames === length) this.#completeCopy(this.#packets)
     const mark = joinMarks(this.#omissions?.drain(), tapEnds.length > 0 ? { tapEnds } : undefined)
+    if (this.#lines?.canMark === false && this.#writtenFrames > 0) this.#unmarkedExchanges = mark?.exchanges ?? 0
     this.#lines?.release(() => mark)
     if (mark) this.#writeMark(mark, endTime)
   }
@@ -238,7 +254,7 @@ export class ConversationWriter {
     const missed = [...[...this.#topics.namedLate].slice(this.#timelyNames), ...this.#topics.unnamed]
     const advice = { schemas: schemaAdvice, topics: topicAdvice }
     const ofFilter = (filter && this.#records?.listNotes(filter, this.#hasMatches, missed, advice)) ?? []
-    return [...ofFilter, ...this.#recordNotes.masks.format(secretsAdvice)]
+    return [...ofFilter, ...(this.#proxyOrder?.listNotes() ?? []), ...this.#recordNotes.masks.format(secretsAdvice)]
   }
 
   /** What was written since the last call. */
@@ -321,6 +337,7 @@ export class ConversationWriter {
     if (filter && !matchesFilter(filter, withBytes)) return this.omit(exchange)
     this.#hasMatches = true
     if (this.#options.onMatch) return this.#options.onMatch(withBytes)
+    if (exchange.request >= 0 && frames?.[0]) this.#proxyOrder?.take(frames[0])
     if (this.format === 'text') this.#text += `${this.#exchangeLines.format(exchange)}\n`
     else for (const [side, frame] of frames!.entries()) this.#writeFrame(frame, exchange.facts()[side])
     if (this.format === 'text' && schemas) this.#text += this.#records!.format(frames!, search!.isUsed)

@@ -185,6 +185,11 @@ export class JsonLines {
     for (const line of this.#queue) if ('json' in line) line.isHeld = false
   }
 
+  /** Whether a line is still held that can carry a mark. */
+  get canMark(): boolean {
+    return this.#newest !== undefined
+  }
+
   /** Removes and returns the lines before the first held one. */
   drain(): LineEvent[] {
     const events: LineEvent[] = []
