@@ -1,4 +1,7 @@
-/** Remembers which port of the tap leads to which broker. After a restart of the tap, some clients know only these ports. */
+/**
+ * Remembers which port of the tap leads to which broker. After a restart of the tap, some clients know only these ports.
+ * Asking a broker instead would need a SASL login.
+ */
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { Broker, BrokerAddress } from '../../../codec/index.ts'
 import type { Io } from '../../process/io.ts'
