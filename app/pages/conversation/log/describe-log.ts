@@ -31,12 +31,19 @@ export function describeTransaction({ kind, offsets: [first, last] }: Transactio
 }
 
 /** What follows "A read_committed consumer". */
-export function describeReadable({ records, readable, firstOpen, hasUndecided }: PartitionLog): string {
+export function describeReadable(log: PartitionLog): string {
+  const { records, readable, firstOpen, hasUndecided, highWatermark = Infinity, range } = log
   const share = `${hasUndecided ? 'at least ' : ''}${formatNumber(readable)} of these ${formatNumber(records)} records`
   const single = readable === 1 ? 'gets this record.' : 'gets no record from these files.'
   const gets = records > 1 || hasUndecided ? `gets ${share}.` : single
-  if (firstOpen === undefined) return gets
-  return `${gets} It waits at offset ${firstOpen}, unless a later segment ends that transaction.`
+  return [
+    gets,
+    firstOpen !== undefined && `It waits at offset ${firstOpen}, unless a later segment ends that transaction.`,
+    highWatermark < (firstOpen ?? range[1]) &&
+      `The checkpointed high watermark is ${highWatermark}, so it may not get the records from that offset on yet.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
 }
 
 /** The days of the first and the last timestamp; only one if they are the same, and none without timestamps. */

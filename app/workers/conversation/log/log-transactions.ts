@@ -32,6 +32,8 @@ export class LogTransactions {
   /** The records that a read_committed consumer gets, without those whose marker may be in a missing segment. */
   readable = 0
   hasUndecided = false
+  /** From `replication-offset-checkpoint`. It can be seconds old, so `readable` does not stop at it. */
+  readonly highWatermark: number | undefined
   /** The first offset in the files, and the one after the last. */
   readonly range: readonly [number, number]
   /** Columns, with a row for each batch of a transaction and each marker, in the order of their offsets. */
@@ -42,6 +44,7 @@ export class LogTransactions {
   constructor(model: Inspection['model'], partition: Partition) {
     const runs = new LogRuns(model, partition, model.list.length)
     const logStart = partition.logStartOffset.value ?? 0
+    this.highWatermark = model.states?.logs.checkpointOf(partition)?.value
     this.range = [runs.firsts[runs.from]!, runs.firsts[runs.to]!]
     /** By producer id. All batches of a transaction share `marker`, which is filled when the marker comes. */
     const pending = new Map<Long, { readonly first: number; last: number; readonly marker: number[] }>()

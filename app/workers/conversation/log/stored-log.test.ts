@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { storedFiles } from '../../../../codec/testdata/stored-files.ts'
+import { describeReadable } from '../../../pages/conversation/log/describe-log.ts'
 import { ConversationReader } from '../conversation-reader.ts'
 import type { ConversationState, ExchangeRow } from '../types.ts'
 
@@ -76,6 +77,17 @@ it('links records and markers across segments, and counts what read_committed ge
     { kind: 'open', offsets: [] },
   ])
   expect(state.log!.partitions).toMatchObject([{ name: 'paid-0', segments: 2, records: 3, readable: 1, firstOpen: 4 }])
+})
+
+it.each([
+  [0, ' The checkpointed high watermark is 0, so it may not get the records from that offset on yet.'],
+  [4, ''],
+])('says whether a high watermark of %i can hold records back', async (offset, doubt) => {
+  const { state } = await open([
+    { name: `logs/${segment(0)}`, bytes: PAID.subarray(0, STARTS[4]) },
+    { name: 'logs/replication-offset-checkpoint', bytes: new TextEncoder().encode(`0\n1\npaid 0 ${offset}\n`) },
+  ])
+  expect(describeReadable(state.log!.partitions[0]!)).toBe(`gets 1 of these 2 records.${doubt}`)
 })
 
 it('does not decide a transaction whose marker can be in a missing segment', async () => {

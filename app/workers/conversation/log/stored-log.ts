@@ -27,7 +27,7 @@ export interface PartitionLog
   extends
     PartitionRef,
     Readonly<LogFigures>,
-    Readonly<Pick<LogTransactions, 'firstOpen' | 'records' | 'readable' | 'hasUndecided' | 'range'>> {
+    Readonly<Pick<LogTransactions, 'firstOpen' | 'records' | 'readable' | 'hasUndecided' | 'highWatermark' | 'range'>> {
   readonly name: string
   readonly hasTransactions: boolean
 }
@@ -122,8 +122,9 @@ export class StoredLog {
     const partitions = listLogs(this.inspection.model).flatMap((ref): PartitionLog[] => {
       const log = byName.get(ref.name)
       if (!log) return []
-      const { firstOpen, records, readable, hasUndecided, range, isEmpty } = log.transactions
-      return [{ ...ref, ...log.figures, firstOpen, records, readable, hasUndecided, range, hasTransactions: !isEmpty }]
+      const { firstOpen, records, readable, hasUndecided, highWatermark, range, isEmpty } = log.transactions
+      const transactions = { firstOpen, records, readable, hasUndecided, hasTransactions: !isEmpty }
+      return [{ ...ref, ...log.figures, ...transactions, highWatermark, range }]
     })
     this.#final = { partitions, hasFindings: this.inspection.findings.report().length > 0 }
     return true
