@@ -46,6 +46,12 @@ it.each([
   expect(await run(...args, ...SCHEMAS)).toMatchObject({ status: 0, out: expect.stringContaining(text) as string })
 })
 
+it('says that the fields of an API that Kafka lacks are not masked', async () => {
+  const notesWith = async (...schemas: string[]) => (await run('diff', 'Heartbeat', '4', '5', ...schemas)).notes
+  expect(await notesWith(...SCHEMAS)).toContain('The fields of ReserveSeats are never masked')
+  expect(await notesWith('--schemas', `${OWN_SCHEMAS}/draft`)).not.toContain('masked')
+})
+
 it('blames nobody for frames that fit only Kafka’s schema', async () => {
   const { out: schema } = await run('schema', 'ApiVersionsResponse')
   const file = saved({ name: 'wide.json', text: schema.replace('"int16"', '"int64"') })

@@ -1,5 +1,5 @@
 /** Compiles users' files with message schemas to a catalog. A bad file becomes a problem, and the others are still used. */
-import { joinWithAnd } from '../bytes/lists.ts'
+import { joinWithAnd, unique } from '../bytes/lists.ts'
 import { formatQuantity } from '../bytes/quantities.ts'
 import { visibleText } from '../bytes/visible-text.ts'
 import { listMessages } from '../catalog/all-messages.ts'
@@ -204,6 +204,14 @@ export const describeUse = ({ api, side, versions }: UsedFile): string =>
 /** One sentence for each file that is used. */
 export const describeUsed = ({ used }: CompiledMessages): string[] =>
   used.map((file) => `${visibleText(file.source.name)} decides ${describeUse(file)}s.`)
+
+/** Undefined if all these files are for Kafka's APIs, whose secrets are known. */
+export function describeUnmasked(used: readonly UsedFile[]): string | undefined {
+  const unknown = withCatalog(undefined, () => used.filter(({ apiKey }) => !getApi(apiKey)))
+  if (unknown.length === 0) return undefined
+  const names = joinWithAnd(unique(unknown.map(({ api }) => api.name)))
+  return `The fields of ${names} are never masked, even if they hold a password.`
+}
 
 /** Undefined if all files are used. */
 export const describeUnused = ({ unused: { length } }: CompiledMessages): string | undefined =>

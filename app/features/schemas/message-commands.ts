@@ -94,7 +94,11 @@ export async function addMessageFiles(given: readonly SchemaFile[]): Promise<Rep
   const now = used.filter(({ source }) => added.some(({ name }) => name === source.name))
   const uses = now.length > 2 ? formatQuantity(now.length, 'message') : now.map(compiler.describeUse).join(' and the ')
   return {
-    text: [now.length > 0 && `Your schemas now decide the ${uses}.`, compiler.describeUnused(alone)]
+    text: [
+      now.length > 0 && `Your schemas now decide the ${uses}.`,
+      compiler.describeUnmasked(now),
+      compiler.describeUnused(alone),
+    ]
       .filter(Boolean)
       .join(' '),
     problems: [...refused, ...problems.filter(isOf(added))],
