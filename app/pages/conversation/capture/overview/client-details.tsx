@@ -44,7 +44,7 @@ export function ClientDetails({ lines, profile, isOnly }: ClientDetailsProps) {
 export function ProfileNote({ hasLink }: { readonly hasLink: boolean }) {
   return (
     <p className="profile-note">
-      <small>This covers the whole capture, whatever the filter. </small>
+      <small>This covers the whole capture, whatever the filter. In heavy traffic, settings come from a sample. </small>
       {hasLink && (
         <small>
           <a href={COMPARE_HREF}>Compare the clients of two captures</a>
