@@ -67,6 +67,7 @@ const releases = published.slice(published.indexOf(FIRST_RELEASE))
 const minors = [...new Set(releases.map((release) => release.replace(/\d+$/, '')))].map((minor) =>
   releases.filter((release) => release.startsWith(minor)),
 )
+// Patches rarely change a range, so those between a minor release's first and last are read only if the two differ.
 const read = new Map(await readRanges(minors.flatMap((patches) => [...patches.slice(0, 1), ...patches.slice(-1)])))
 const changing = minors.filter(
   (patches) => String(read.get(patches[0] ?? '')) !== String(read.get(patches.at(-1) ?? '')),
