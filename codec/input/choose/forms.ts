@@ -1,14 +1,7 @@
 /**
  * The readers of all forms, and the order that breaks ties on a text of unknown form.
- * To add a form:
- *
- * 1. Add its name to `InputForm`. The compiler then asks for its row in `model/input-forms.ts`, and for a new reader's
- * entry in `NAMED_READERS`.
- * 2. Write a `FormReader` (`form-reader.ts`) that collects the bytes in a `ByteSink`; `json/buffers.ts` is an example.
- * 3. To have the form detected, list the reader in `READERS`, before any that accepts more kinds of text. `READERS`
- * sees the text after `CLEANUP_STEPS` in `cleanup.ts`. A reader of a log's entries goes in `ENTRY_READERS` instead, and
- * gives each chunk its `extent`.
- * 4. Test it with `parseInput`, and name it in docs/input-formats.md.
+ * `READERS` see the text after `CLEANUP_STEPS`. `ENTRY_READERS` read a log's entries, and give each chunk its `extent`.
+ * ARCHITECTURE.md says how to add a form.
  */
 import { KEY_LOG_LINE } from '../model/key-log-line.ts'
 import { readBareFrames, readBareRows } from '../dumps/bare-rows.ts'
