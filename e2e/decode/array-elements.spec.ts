@@ -28,6 +28,7 @@ test('elements are guessed once the API is named, edited, stored and shared', as
   const edited = `${FIRST} ${PARTITION.replace('00000002', '00000007')}`
   await expectBytes(page.getByRole('grid').first(), edited)
   await page.keyboard.press('Enter')
+  await expectStored(page, [/^Pasted bytes, Topics\.Partitions of Metadata/])
   await page.reload()
   await expect(heading(page)).toContainText('Topics.Partitions of Metadata response v0 to v4')
   await expectBytes(page.getByRole('grid').first(), edited)

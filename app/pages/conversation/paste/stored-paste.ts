@@ -133,7 +133,7 @@ function writePaste(
   const { size, values, isMasked } = writer.describe(hasEdits)
   const isUnlisted = place !== 'record' && kept.length === 0
   const uneditedKind = file ? 'file' : 'paste'
-  const about = place === 'record' ? describeContent(found!) : describeFrames(kept)
+  const about = place === 'record' ? describeContent(found!, frames) : describeFrames(kept)
   return {
     href: PASTE_HREF,
     title: place !== 'record' || frames.length > 0 ? 'Pasted bytes' : 'Pasted text',
@@ -201,14 +201,14 @@ function measureInput(input: StoredPaste['input']): number {
   return input instanceof Blob ? input.size : input.bytes.length
 }
 
-function describeContent({ frames, items, explanation }: InputResult): string {
+function describeContent({ frames, items, explanation }: InputResult, [shown]: readonly Frame[]): string {
   const [first] = frames
   if (first?.printed) {
     const { topic } = first.printed.record
     const count = formatQuantity(countRecords(frames.filter(({ printed }) => printed)), 'record')
     return topic ? `${count} of ${visibleText(topic)}` : count
   }
-  const name = first ? nameFrame(first) : (explanation?.answers[0]?.name ?? 'No bytes')
+  const name = shown ? nameFrame(shown) : (explanation?.answers[0]?.name ?? 'No bytes')
   return withOthers(name, (frames.length || items.length) - 1)
 }
 
@@ -218,13 +218,17 @@ function describeFrames(kept: readonly Frame[]): string {
   if (!frames[0]) return ''
   return frames[0].printed
     ? formatQuantity(countRecords(frames), 'record')
-    : withOthers(nameFrame(frames[0]), frames.length - 1)
+    : withOthers(nameFrame(kept[0]!), frames.length - 1)
 }
 
 const withOthers = (name: string, count: number): string =>
   count > 0 ? `${name} and ${formatNumber(count)} more` : name
 
-const nameFrame = ({ foreign, spec }: FoundFrame): string => (foreign ? foreignProtocolName(foreign) : specLabel(spec))
+/** As it is decoded now: the user may have named its API. */
+function nameFrame([{ foreign, spec: found }, state]: Frame): string {
+  const spec = state?.spec ?? found
+  return foreign && spec === found ? foreignProtocolName(foreign) : specLabel(spec)
+}
 
 async function showStored(paste: Paste, { info, content }: StoredDocument, isFirst: boolean): Promise<Shown> {
   const record = parseStoredPaste(content)
