@@ -150,18 +150,21 @@ const NOTES: Record<PrintedNote, string | false> = {
     'The number after each value was taken for its schema id (print.schema.ids), which is a guess. The values are shown as the tool deserialized them.',
   'joined-lines':
     'A value was read from several lines, which is a guess: the later ones can be other output, such as an error message.',
+  'split-headers':
+    'Headers were split at commas, which can also be part of a value. To be sure, print the records with "kcat -J".',
   'header-names':
     'kafka-dump-log prints only the names of headers, so headers are not shown. Open the .log file to see them.',
 }
 const MAX_TOOL_ERRORS = 3
 
 /** Whether it is a guess what the bytes of a printed record are. */
-export const isGuessedRecord = ({ note }: PrintedRecord): boolean => note !== undefined && note !== 'header-names'
+export const isGuessedRecord = ({ note }: PrintedRecord): boolean =>
+  note !== undefined && note !== 'header-names' && note !== 'split-headers'
 
 /** Sentences on the keys and values of a tool's output that are not, or may not be, the records' bytes. */
 export function describeCaveats(
   form: InputForm,
-  chunks: readonly Pick<InputChunk, 'printed' | 'form' | 'oddNumbers'>[],
+  chunks: readonly Pick<InputChunk, 'printed' | 'form' | 'oddNumbers' | 'isConnectionGuessed'>[],
 ): string[] {
   const forms = listFormsIn({ form, chunks })
   const codePage = forms.find((one) => one.startsWith('kcat-json-cp'))?.slice(-3)
@@ -184,6 +187,8 @@ export function describeCaveats(
       'Java printed a reference such as [B@1a2b3c instead of the bytes. Log HexFormat.of().formatHex(record.value()), or consume with BytesDeserializer or "kcat -J".',
     caveats.has('deserialized') &&
       'The tool printed deserialized keys or values, so their text is shown, not their bytes in Kafka. "kcat -J" without -s prints the bytes.',
+    chunks.some(({ isConnectionGuessed }) => isConnectionGuessed) &&
+      'Several processes use the same descriptor, so the pairing of their frames is a guess. Run strace with -yy.',
     forms.includes('version-list') &&
       'The bytes were encoded from the list as version 0. The list has no correlation id, so -1 is in its place.',
     forms.includes('kcat-json-latin1') &&

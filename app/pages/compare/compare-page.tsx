@@ -143,7 +143,14 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
           ))}
         </div>
         {hasFrames && <FrameComparison a={a} b={b} inspectorContainer={foot} comparison={comparison} />}
-        {clients && <ClientComparison a={clients} b={clientsB ?? clients} />}
+        {clients && (
+          <>
+            <ClientComparison a={clients} b={clientsB ?? clients} />
+            <p className="clients">
+              <small>In heavy traffic, settings come from a sample.</small>
+            </p>
+          </>
+        )}
         {!hasFrames && !clients && (
           <p className="compare-intro">
             {shown.length === 1 ? (

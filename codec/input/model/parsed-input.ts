@@ -177,6 +177,8 @@ export interface InputChunk extends InputContext {
    * @internal
    */
   readonly isGuess?: true
+  /** @internal Whether its connection has bytes that could as well belong to another. */
+  readonly isConnectionGuessed?: true
   /** @internal For literals that were joined without proof: where each ends in the bytes. */
   readonly literalEnds?: readonly number[]
   /**

@@ -19,6 +19,7 @@ export type PrintedNote =
   | 'key-or-headers'
   | 'schema-ids'
   | 'joined-lines'
+  | 'split-headers'
   | 'header-names'
 
 /** What kafka-dump-log says about a record's batch. */

@@ -23,7 +23,7 @@ export type PacketText = Pick<InputChunk, 'bytes' | 'spans' | 'extent'> & { read
 type Endpoints = Pick<TcpConnection, 'index' | 'names' | 'fromPort' | 'toPort'>
 
 /** A chunk with its position among those of all connections. */
-interface Ordered {
+export interface Ordered {
   readonly order: number
   readonly chunk: InputChunk
 }

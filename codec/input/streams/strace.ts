@@ -3,7 +3,7 @@ import { int32At } from '../../bytes/numbers.ts'
 import type { Range } from '../../bytes/range.ts'
 import type { ByteStream, Peer } from '../../net/byte-stream.ts'
 import { PreludeStage } from '../../net/prelude.ts'
-import { ChunkStream, inOrder, type PacketText } from '../packets/chunk-stream.ts'
+import { ChunkStream, inOrder, type Ordered, type PacketText } from '../packets/chunk-stream.ts'
 import { Clock } from '../packets/packet-times.ts'
 import { type FormReader, type Reading, Skips } from '../model/form-reader.ts'
 import type { SourceText } from '../model/source-text.ts'
@@ -23,6 +23,8 @@ interface Descriptor {
   readonly ranges: Range[]
   /** Its number among the connections, once it has shown Kafka traffic. */
   id?: number
+  /** Whether it has got bytes that another process's stream was waiting for too. */
+  isGuessed?: true
 }
 
 /** As `-yy` prints them. */
@@ -52,7 +54,8 @@ export class StraceReader {
       for (const range of descriptor.ranges.splice(0)) ranges.push({ ...range, isKafka: id !== undefined })
       const drained = collected.drain(this.#clock.hasTimes, isLast || id === undefined, id)
       if (collected.isEmpty) this.#active.delete(descriptor)
-      return id === undefined ? [] : drained
+      if (id === undefined) return []
+      return descriptor.isGuessed ? drained.map(withGuessedConnection) : drained
     })
     const skips = new Skips(source)
     let from = 0
@@ -97,7 +100,10 @@ export class StraceReader {
     const key = about || pid
     const own = threads.get(key)
     const isWaiting = (one?: Descriptor): boolean => one?.id !== undefined && one.chunks.awaits(peer)
-    const found = about !== '' || isRequest || isWaiting(own) ? own : ([...threads.values()].findLast(isWaiting) ?? own)
+    const isOwn = about !== '' || isRequest || isWaiting(own)
+    const waiting = isOwn ? [] : [...threads.values()].filter(isWaiting)
+    const found = waiting.at(-1) ?? own
+    if (waiting.length > 1) found!.isGuessed = true
     if (found) return found
     const [, local = '', fromPort, remote = '', toPort] = ENDPOINTS.exec(about) ?? []
     const endpoints = {
@@ -113,6 +119,11 @@ export class StraceReader {
     return descriptor
   }
 }
+
+const withGuessedConnection = ({ order, chunk }: Ordered): Ordered => ({
+  order,
+  chunk: { ...chunk, isConnectionGuessed: true },
+})
 
 /** Whether the data of a call can be the start of a frame. Wake-up counters, TLS and text begin with a byte other than zero. */
 function startsWithSize(bytes: Uint8Array | undefined): boolean {

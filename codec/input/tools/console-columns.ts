@@ -132,13 +132,15 @@ function toLiteral(
     const field = i === names.length - 1 ? { start: fields[i]!.start, end } : fields[i]!
     return { name, value: name === 'headers' ? parseHeaders(text, field) : toPrintedPart(text, field.start, field.end) }
   })
+  const hasSeveralHeaders = members.some(({ name, value }) => name === 'headers' && value.members.length > 1)
+  const guess = note ?? (isJoined ? 'joined-lines' : undefined)
   return {
     kind: 'object',
     name: 'console',
     start,
     end,
     members: [...labels, ...members],
-    note: note ?? (isJoined ? 'joined-lines' : undefined),
+    note: guess ?? (hasSeveralHeaders ? 'split-headers' : undefined),
   }
 }
 

@@ -137,6 +137,10 @@ function draftMalformed(
       const severity = stalls ? 'error' : severityOf(frames, sight)
       const deed = `${session.client} ${reception ? 'received' : 'sent'} a malformed ${title}.`
       const what = `${deed} ${swallowsNext ? SWALLOWED_SIZE : text}`
+      const remarks = [
+        frames.length > 1 && 'This describes the first such frame, and the others can differ.',
+        severity === 'warning' && 'The client shows no progress afterwards.',
+      ]
       return {
         severity,
         outcome: severity === 'info' ? 'recovered' : 'failed',
@@ -145,7 +149,7 @@ function draftMalformed(
           kind: `${mistake} ${severity}`,
         },
         isAside: severity === 'info',
-        what: severity === 'warning' ? `${what} The client shows no progress afterwards.` : what,
+        what: [what, ...remarks].filter(Boolean).join(' '),
         advice: advise(severity, reception),
         evidence: [step('A frame is malformed', what, inFrame(index, swallowsNext ? 'size' : field))],
         ...(stalls && { explains: isEffectOfStall }),
