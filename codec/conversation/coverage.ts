@@ -15,6 +15,11 @@ const CAVEATS = {
   'wrong-crc': ['corrupt', 'batch has a wrong CRC', 'batches have a wrong CRC'],
   'corrupt-batch': ['corrupt', 'batch has malformed records', 'batches have malformed records'],
   'malformed-frame': ['corrupt', 'frame with records is malformed', 'frames with records are malformed'],
+  'uncounted-frame': [
+    'corrupt',
+    'frame is malformed, so the totals can lack its error codes and partitions',
+    'frames are malformed, so the totals can lack their error codes and partitions',
+  ],
   'guessed-api': ['guessed', 'frame has a guessed API or version', 'frames have a guessed API or version'],
   'guessed-schema': ['guessed', 'key or value has a guessed schema', 'keys or values have a guessed schema'],
   'guessed-record': [

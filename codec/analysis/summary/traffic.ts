@@ -51,7 +51,8 @@ export interface TrafficFigures {
   readonly bytes: number
   readonly requestBytes: number
   readonly responseBytes: number
-  readonly errors: number
+  /** Null if none was counted, but a malformed response can hide one. */
+  readonly errors: number | null
   readonly p50Ms: number | null
   readonly p99Ms: number | null
   readonly longPolls: number
@@ -90,6 +91,7 @@ interface Measured {
   readonly requestBytes: number
   readonly responseBytes: number
   readonly isFailed: boolean
+  readonly hasMalformedResponse: boolean
   /** At most one of these two is defined. Neither includes the time queued. */
   readonly latency: number | undefined
   readonly longPoll: number | undefined
@@ -109,6 +111,7 @@ class Sums {
   #requestBytes = 0
   #responseBytes = 0
   #errors = 0
+  #hasMalformedResponse = false
   #longPolls = 0
   #longPollTime = 0
   #queued = 0
@@ -122,6 +125,7 @@ class Sums {
   add(measured: Measured, share = 1, isFailed = measured.isFailed, loads = measured.loads): void {
     if (measured.isRequest) this.#requests++
     if (isFailed) this.#errors++
+    this.#hasMalformedResponse ||= measured.hasMalformedResponse
     this.#requestBytes += measured.requestBytes * share
     this.#responseBytes += measured.responseBytes * share
     this.#queued += measured.queued
@@ -157,7 +161,7 @@ class Sums {
       bytes: requestBytes + responseBytes,
       requestBytes,
       responseBytes,
-      errors: this.#errors,
+      errors: this.#errors === 0 && this.#hasMalformedResponse ? null : this.#errors,
       p50Ms: this.#median(),
       p99Ms: this.#latencies.percentile(99),
       longPolls: this.#longPolls,
@@ -283,6 +287,7 @@ export class Traffic {
       requestBytes: request < 0 ? 0 : list.size(request),
       responseBytes: hasResponse ? list.size(response) : 0,
       isFailed: hasFailed(exchange),
+      hasMalformedResponse: hasResponse && this.inspection.factsOf(response)?.isMalformed === true,
       latency: isLongPoll ? undefined : time,
       longPoll: isLongPoll ? time : undefined,
       queued,

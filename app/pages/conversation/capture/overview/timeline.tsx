@@ -145,7 +145,7 @@ export function Timeline({
         <Band
           name="errors"
           title="Errors"
-          values={intervals.map((one) => one.errors)}
+          values={intervals.map((one) => one.errors ?? 0)}
           format={formatNumber}
           isPartial={isPartial}
         />
