@@ -77,7 +77,11 @@ interface Subjects {
     readonly activity: readonly string[]
   }
   readonly apis: { readonly apiKey: number; readonly name: string }
-  readonly topics: { readonly name: string }
+  readonly topics: {
+    readonly name: string
+    /** Only if the row adds up topics of this name in several clusters: their ids. */
+    readonly clusters?: readonly string[]
+  }
   readonly brokers: { readonly id: number | null; readonly addresses: string[] }
 }
 
@@ -215,7 +219,7 @@ export interface BrokerLane {
 export class Traffic {
   readonly #clients = new Table<Omit<Subjects['clients'], 'activity'>>()
   readonly #apis = new Table<Subjects['apis']>()
-  readonly #topics = new Table<Subjects['topics']>()
+  readonly #topics = new Table<{ readonly name: string; readonly clusters: Set<string> }>()
   readonly #brokers = new Table<Subjects['brokers']>()
   readonly #intervals: Sums[]
   readonly #byConnection: ReturnType<Table<Omit<Subjects['clients'], 'activity'>>['row']>[] = []
@@ -237,7 +241,8 @@ export class Traffic {
     const exchange = this.inspection.exchangeAt(first)
     const measured = this.#measure(exchange)
     const facts = exchange.facts()
-    this.#addTopics(measured, facts[0] ?? NO_FACTS, facts.at(-1) ?? NO_FACTS)
+    const cluster = model.clusters.find(list.connections[list.connection(first)])
+    this.#addTopics(measured, cluster, facts[0] ?? NO_FACTS, facts.at(-1) ?? NO_FACTS)
     if (this.scale) this.#intervals[intervalAt(this.scale, list.time(first))]!.add(measured)
     if (list.kind(first) !== 'message' && list.kind(first) !== 'sasl-token') return
     const session = model.parties.sessionOf(list.connection(first))
@@ -254,11 +259,16 @@ export class Traffic {
   }
 
   tables(): TrafficTables {
-    const activities = describeClients(this.inspection.model)
+    const { model } = this.inspection
+    const activities = describeClients(model)
     return {
       clients: this.#clients.report().map((row) => ({ ...row, activity: activities.get(row.id) ?? [] })),
       apis: this.#apis.report(),
-      topics: this.#topics.report(),
+      topics: this.#topics
+        .report()
+        .map(({ clusters, ...row }) =>
+          clusters.size > 1 ? { ...row, clusters: [...clusters].map((key) => model.clusters.idOf(key)!).sort() } : row,
+        ),
       brokers: this.#brokers.report(),
     }
   }
@@ -296,9 +306,13 @@ export class Traffic {
   }
 
   /** Each topic gets the bytes of its records, and an equal part of the rest. */
-  #addTopics(measured: Measured, request: FrameFacts, response: FrameFacts): void {
+  #addTopics(measured: Measured, cluster: string | undefined, request: FrameFacts, response: FrameFacts): void {
     const { topicName, topicOf } = this.inspection.notes
-    const sumsOf = (name: string): Sums => this.#topics.row(name, () => ({ name })).sums
+    const sumsOf = (name: string): Sums => {
+      const { subject, sums } = this.#topics.row(name, () => ({ name, clusters: new Set() }))
+      if (cluster !== undefined) subject.clusters.add(cluster)
+      return sums
+    }
     const first = request.topics[0] ?? response.topics[0]
     if (first === undefined) return
     if (request.topics.length <= 1 && response.topics.every((name) => name === first)) {

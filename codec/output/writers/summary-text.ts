@@ -104,7 +104,12 @@ export function labelTables({ clients, apis, topics, brokers }: TrafficTables): 
       title: 'API',
       rows: apis.map((one) => row(one, one.name, '', 'api', [one.apiKey < 0 ? String(one.apiKey) : one.name])),
     },
-    { title: 'Topic', rows: topics.map((one) => row(one, one.name, '', 'topic', [one.name])) },
+    {
+      title: 'Topic',
+      rows: topics.map((one) =>
+        row(one, one.name, one.clusters ? `total of ${one.clusters.length} clusters` : '', 'topic', [one.name]),
+      ),
+    },
     {
       title: 'Broker',
       rows: brokers.map((one) => {
