@@ -64,6 +64,11 @@ const CAVEATS = {
     'request counts as unanswered, because more than 100,000 were pending',
     'requests count as unanswered, because more than 100,000 were pending',
   ],
+  'unawaited-response': [
+    'skipped',
+    'request was not paired, because its response did not come within the limits',
+    'requests were not paired, because their responses did not come within the limits',
+  ],
   'unknown-version': ['skipped', 'request has an unknown API or version', 'requests have an unknown API or version'],
   'large-batch': ['skipped', 'batch is over 64 MiB when decompressed', 'batches are over 64 MiB when decompressed'],
   'failed-rule': [

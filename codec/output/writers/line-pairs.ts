@@ -21,6 +21,7 @@ export class LinePairs {
 
   *join(events: readonly LineEvent[]): Generator<ExchangePair, void> {
     const list = this.#list
+    yield* this.#expire()
     for (const event of events) {
       if ('closedConnection' in event) yield* this.end(event.closedConnection)
       else if (event.role === 'response')
@@ -42,10 +43,13 @@ export class LinePairs {
   }
 
   *#expire(): Generator<ExchangePair, void> {
-    // The newest stays, however large it is.
-    while (this.#pendingCharacters > MAX_PENDING_CHARACTERS && this.#pending.size > 1) {
-      const [oldest] = this.#pending.keys()
-      yield { request: this.#remove(oldest!), response: null }
+    for (const oldest of this.#pending.keys()) {
+      // The newest stays, however large it is.
+      const isFull = this.#pendingCharacters > MAX_PENDING_CHARACTERS && this.#pending.size > 1
+      // The list cannot link a response to a request that it has dropped.
+      if (!isFull && oldest >= this.#list.first) return
+      this.#list.addCaveat('unawaited-response')
+      yield { request: this.#remove(oldest), response: null }
     }
   }
 
