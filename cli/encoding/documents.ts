@@ -29,6 +29,8 @@ export interface BodyDocument extends Paired {
   readonly side?: Side
   /** The bytes that `decode` read the body from. */
   readonly hex?: string
+  /** The rows that it printed for them. */
+  readonly nodes?: readonly unknown[]
 }
 
 /** A frame that is already encoded. */
@@ -145,7 +147,7 @@ function framesIn(json: unknown, listed: ListedFrames): Document[] {
   if (!isObject(json)) return [{ kind: 'body', body: json }]
   if (Array.isArray(json.frames)) return json.frames.flatMap((one) => framesIn(one, listed))
   if ('dir' in json && 'hex' in json && !('body' in json)) return [listed.read(json)]
-  const { apiKey, version, side, header, body, hex } = json
+  const { apiKey, version, side, header, body, hex, nodes } = json
   const isFrame = 'header' in json && 'body' in json
   if (!isFrame) return [{ kind: 'body', body: json }]
   return [
@@ -153,6 +155,7 @@ function framesIn(json: unknown, listed: ListedFrames): Document[] {
       kind: 'body',
       body,
       ...(typeof hex === 'string' && { hex }),
+      ...(Array.isArray(nodes) && { nodes }),
       ...(isObject(header) && { header, exchange: String(header.correlationId) }),
       ...(typeof apiKey === 'number' && { apiKey }),
       ...(typeof version === 'number' && { version }),

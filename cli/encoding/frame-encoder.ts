@@ -4,6 +4,7 @@ import { findApi } from '../process/arguments.ts'
 import { UsageError } from '../process/command.ts'
 import type { Io } from '../process/io.ts'
 import type { BodyDocument, Document, LoggedDocument } from './documents.ts'
+import { findNodeConflict } from './edited-nodes.ts'
 import { type Encoded, encodeDocument, type EncodeOptions } from './encode-document.ts'
 import { MASKED_WARNING } from './listed-frames.ts'
 import { rewriteFrame } from './rewrite-frame.ts'
@@ -70,6 +71,9 @@ export class FrameEncoder {
 
   /** A frame is converted from its own version, unless its body was edited to fit only the wanted one. */
   async #encodeBody(document: BodyDocument, label: string): Promise<Encoded> {
+    const conflict = await findNodeConflict(document)
+    if (conflict)
+      this.note(`${label}: ${conflict}. Edits to "hex" and "nodes" are not applied; edit "header" or "body".`)
     const { options } = this
     const { apiKey, side, version } = document
     const isFrame = apiKey !== undefined && side !== undefined && version !== undefined

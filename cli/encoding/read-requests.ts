@@ -20,6 +20,7 @@ import { fileArgument, findApi, textOption } from '../process/arguments.ts'
 import { type Arguments, UsageError } from '../process/command.ts'
 import { formOptions, readFrames } from '../decoding/read-frames.ts'
 import { type BodyDocument, readJsonDocuments, Utf8Check } from './documents.ts'
+import { findNodeConflict } from './edited-nodes.ts'
 import { describeUnread } from './frame-encoder.ts'
 import { parseFrameHex } from './listed-frames.ts'
 import { encodeDocument, type EncodeOptions } from './encode-document.ts'
@@ -154,7 +155,7 @@ async function* encodeBodies(text: string, options: EncodeOptions, io: Io, utf8:
   for await (const { documents } of readJsonDocuments(Readable.from([text]), utf8))
     for (const document of documents) {
       if (document.side === 'response') yield 'response'
-      else if (document.kind === 'body') yield { bytes: encodeRequest(document, options, io) }
+      else if (document.kind === 'body') yield { bytes: await encodeRequest(document, options, io) }
       else if (document.warning === undefined && document.leftOut.length === 0)
         yield { bytes: asRecorded(document.bytes, options) }
       else throw new InputError(NOT_WHOLE)
@@ -162,8 +163,10 @@ async function* encodeBodies(text: string, options: EncodeOptions, io: Io, utf8:
 }
 
 /** The JSON of `decode` has a frame twice. Its `hex` is exact, so that is sent unless header or body say otherwise. */
-function encodeRequest(document: BodyDocument, options: EncodeOptions, io: Io): Uint8Array {
+async function encodeRequest(document: BodyDocument, options: EncodeOptions, io: Io): Promise<Uint8Array> {
   const original = document.hex === undefined ? undefined : parseFrameHex(document.hex)
+  const conflict = await findNodeConflict(document)
+  if (conflict) io.note(`A request's ${conflict}. Edits to "nodes" are not applied.`)
   if (original && (document.body === null || (options.api ?? document.apiKey) === undefined)) {
     if (document.hex?.includes('*')) throw new InputError(NOT_WHOLE)
     return asRecorded(original, options)

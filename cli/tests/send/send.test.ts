@@ -85,6 +85,14 @@ describe('the input', () => {
     },
   )
 
+  it('says that an edit of the nodes is not sent', async () => {
+    const json = await convert('decode -f jsonl', REQUEST)
+    expect((await send(json)).notes).not.toContain('"nodes"')
+    const { notes } = await send(json.replace('"value":"billing"', '"value":"orders"'))
+    expect(notes).toContain('"nodes" differ at body.Groups[0]. Edits to "nodes" are not applied.')
+    expect(broker.received).toEqual([REQUEST, REQUEST])
+  })
+
   it('keeps its connections apart', async () => {
     const sockets: Socket[] = []
     broker.respond = (socket) => {
