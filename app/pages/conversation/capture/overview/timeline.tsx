@@ -105,7 +105,7 @@ export function Timeline({
     right: percent(1 - (to - start) / (step * count)),
   })
   const { requests, errors, p99Ms } = intervals[at]!
-  const reading = `${rangeText(spanOf(at, at))}: ${formatCount(requests, 'request')}, ${formatCount(errors, 'error')}${p99Ms === null ? '' : `, p99 ${formatDuration(p99Ms * 1000)}`}`
+  const reading = `${rangeText(spanOf(at, at))}: ${formatCount(requests, 'request')}, ${errors === null ? 'errors unknown' : formatCount(errors, 'error')}${p99Ms === null ? '' : `, p99 ${formatDuration(p99Ms * 1000)}`}`
   const findingRows = useMemo(() => stackFindings(findings, step), [findings, step])
   const busiest = Math.max(1, ...lanes.slice(0, MAX_LANES).flatMap(({ requests }) => requests))
   const latencies = intervals.map((one) => 1000 * (one.p99Ms ?? 0))
@@ -145,7 +145,7 @@ export function Timeline({
         <Band
           name="errors"
           title="Errors"
-          values={intervals.map((one) => one.errors ?? 0)}
+          values={intervals.map((one) => one.errors)}
           format={formatNumber}
           isPartial={isPartial}
         />
@@ -206,7 +206,8 @@ export function Timeline({
 interface BandProps {
   readonly name: string
   readonly title: string
-  readonly values: readonly number[]
+  /** Null is unknown. */
+  readonly values: readonly (number | null)[]
   /** The values without the filter, drawn behind the others. */
   readonly behind?: readonly number[]
   /** Values are still missing, so their maximum is not known. */
@@ -220,9 +221,10 @@ const MIN_BAR = 0.05
 const bars = (values: readonly number[], height: (value: number) => number): string =>
   values.map((value, x) => (value === 0 ? '' : `M${x + 0.1} 1V${1 - height(value)}h.8V1z`)).join('')
 
-function Band({ name, title, values, behind = [], isPartial = false, format }: BandProps) {
+function Band({ name, title, values: given, behind = [], isPartial = false, format }: BandProps) {
+  const values = given.map((value) => value ?? 0)
   const max = Math.max(...values, ...behind)
-  const summary = max === 0 ? 'none' : `max ${format(max)}`
+  const summary = max > 0 ? `max ${format(max)}` : given.includes(null) ? 'unknown' : 'none'
   const height = (value: number): number => Math.max(MIN_BAR, value / max)
   return (
     <div className={`timeline-band is-${name}`}>
