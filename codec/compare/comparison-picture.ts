@@ -110,11 +110,12 @@ function markBytes(
 
 /** A tagged field comes and goes with its tag and size. An empty key or value has only its length. */
 function findBytes({ layout, row }: Node, isOnOneSide: boolean): Range {
+  const rangeAt = (at: number): Range => ({ start: layout.start(at), end: layout.end(at) })
   const parent = layout.parent(row)
   const isInTag = isOnOneSide && parent >= 0 && layout.shape(parent).role === 'tag'
+  if (isInTag) return rangeAt(parent)
   const isEmpty = row > 0 && layout.start(row) === layout.end(row) && layout.shape(row - 1).role === 'prefix'
-  const shown = isInTag ? parent : isEmpty ? row - 1 : row
-  return { start: layout.start(shown), end: layout.end(shown) }
+  return rangeAt(isEmpty ? row - 1 : row)
 }
 
 /** The parts of a layout. What has to be left out is chosen among those that do not differ. */
@@ -131,7 +132,8 @@ function listMarkedParts(
   return limitParts(parts.length > MAX_PARTS ? foldEqualFields(parts, differs) : parts).map((part) => {
     const own = codes.subarray(part.start, part.end)
     const isUniform = own.every((code) => code === own[0])
-    const code = isUniform ? (own[0] ?? SAME) : differs(part) ? codeOf('changed') : INCIDENTAL
+    const ofMixture = differs(part) ? codeOf('changed') : INCIDENTAL
+    const code = isUniform ? (own[0] ?? SAME) : ofMixture
     return { ...fold(part), mark: MARKS[code], ...(dimsOthers && { isHighlighted: code > INCIDENTAL }) }
   })
 }

@@ -7,8 +7,10 @@ import { type Assessment, entriesOf, type Entry, type ProblemEntry, rankEntries 
 import type { Diagnostic } from './diagnostic.ts'
 
 /** A note makes no verdict, unless it has a cause or brokers react to it. */
-const makesVerdict = (entry: Entry): boolean =>
-  entry.severity !== 'info' || entry.kind === 'cause' || (entry.kind === 'problem' && entry.reaction !== undefined)
+function makesVerdict(entry: Entry): boolean {
+  if (entry.severity !== 'info' || entry.kind === 'cause') return true
+  return entry.kind === 'problem' && entry.reaction !== undefined
+}
 
 /** Its path is that of a row. `layouts` are the frame and its decompressed batches. Undefined for a sound frame. */
 export function findLead(assessment: Assessment, layouts: readonly Layout[]): Entry | undefined {

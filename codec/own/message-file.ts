@@ -32,6 +32,8 @@ export interface MessageFile {
 
 type Json = Record<string, unknown>
 
+const isObject = (json: unknown): json is Json => typeof json === 'object' && json !== null && !Array.isArray(json)
+
 /** Undefined for the schema of a header or a record. Throws InvalidSchema. */
 export function readMessageFile(source: SchemaFile): MessageFile | undefined {
   if (source.text.length > MAX_FILE_LENGTH)
@@ -76,9 +78,8 @@ function readJson(file: SchemaFile): Json {
     // Slower, but it says where and why.
     parseJson(file)
   }
-  if (typeof json !== 'object' || json === null || Array.isArray(json))
-    throw new InvalidSchema(file.name, 1, 'A message schema is one JSON object.')
-  return json as Json
+  if (!isObject(json)) throw new InvalidSchema(file.name, 1, 'A message schema is one JSON object.')
+  return json
 }
 
 function readHeaderVersions(json: unknown, name: string, side: Side): MessageFile['headerVersion'] {
@@ -86,7 +87,7 @@ function readHeaderVersions(json: unknown, name: string, side: Side): MessageFil
     const rule = `must map ranges of versions to header versions from 0 to ${MAX_HEADER_VERSION[side]}`
     throw new SchemaError(`${name}.headerVersions`, `${rule}, as in {"0+": "1"}`)
   }
-  if (json !== undefined && (typeof json !== 'object' || json === null || Array.isArray(json))) refuse()
+  if (json !== undefined && !isObject(json)) refuse()
   const entries = Object.entries(json ?? {}).map(([range, header]): [VersionRange, number] => {
     if (!/^\d$/.test(String(header)) || Number(header) > MAX_HEADER_VERSION[side]) refuse()
     try {

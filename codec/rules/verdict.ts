@@ -43,7 +43,8 @@ const isInEmptyBatch = (layout: Layout, path: string): boolean =>
 /** A request by Kafka's schema, with the header version that its API and version call for. */
 function isReadAsByBroker({ subject }: Layout): boolean {
   const { side, schema, apiKey = -1, version = 0, readAs, headerVersion, hasHeader } = subject
-  if (schema?.own || subject.kind === 'part' || (side !== 'request' && schema?.type !== 'request')) return false
+  const isRequest = side === 'request' || schema?.type === 'request'
+  if (!isRequest || schema?.own || subject.kind === 'part') return false
   // The header of a version that is newer than the catalog is not known.
   const usual = readAs === undefined ? getApi(apiKey)?.requestHeaderVersion(version) : undefined
   return hasHeader !== true || usual === undefined || headerVersion === undefined || headerVersion === usual

@@ -16,7 +16,13 @@ export function nameDumpedLog(frame: RecordFrame, { file = '' }: DumpedBatch): L
  * that compaction has removed the offsets between two batches.
  */
 export function findSeenStart(batch: DumpedBatch, previous: DumpedBatch | undefined): Long {
-  const isNeighbour = previous !== undefined && previous.file === batch.file && previous.endPosition === batch.position
-  const start = batch.position === 0 ? baseOffsetOfFile(batch.file ?? '') : isNeighbour ? previous.end : undefined
+  const start = findPrecedingOffset(batch, previous)
   return start !== undefined && start < batch.first ? start : batch.first
+}
+
+/** Where its segment begins, or the batch directly before it ends. */
+function findPrecedingOffset({ file, position }: DumpedBatch, previous: DumpedBatch | undefined): Long | undefined {
+  if (position === 0) return baseOffsetOfFile(file ?? '')
+  const isNeighbour = previous !== undefined && previous.file === file && previous.endPosition === position
+  return isNeighbour ? previous.end : undefined
 }

@@ -144,10 +144,12 @@ function endsBatch(marker: SentMarker, { epoch, hasOwnEpoch, time }: Sending): b
  */
 function provesAbort(init: NewEpoch, { frame, time, epoch, hasOwnEpoch }: Sending): boolean {
   const { formerEpoch, blindSpots } = init
-  const fitsAbort = formerEpoch < 0 ? init.epoch === epoch + 2 : formerEpoch === epoch && init.epoch === epoch + 1
+  const isRestart = formerEpoch < 0
+  const fitsAbort = isRestart ? init.epoch === epoch + 2 : formerEpoch === epoch && init.epoch === epoch + 1
   if (!fitsAbort || blindSpots?.hides(init.clientId, time, init.time) === true) return false
   const wasDeferred = init.deferredAt > frame
-  return wasDeferred || (formerEpoch < 0 && !hasOwnEpoch && blindSpots?.hasSeam(time, init.time) !== true)
+  if (wasDeferred) return true
+  return isRestart && !hasOwnEpoch && blindSpots?.hasSeam(time, init.time) !== true
 }
 
 /** Whether lost packets, or the filter of a saved file, can hide an earlier attempt on the same connection. */

@@ -11,6 +11,7 @@ import { topicIndexOf } from '../facts/topic-index.ts'
 import { compare, type Operator } from './filter-fields.ts'
 import type { FilterTerm } from './filter-terms.ts'
 import { type Exchange, firstFrameOf } from '../outcome.ts'
+import type { RecordHeader } from '../../records/value.ts'
 import { decodeHeaderValue } from '../records/header-value.ts'
 import type { BatchContext, ListedRecord } from '../records/listed-record.ts'
 import { isMarker, isTombstone, TRANSACTION_MARKS } from '../records/record-marks.ts'
@@ -128,15 +129,12 @@ function partContains(part: RecordPart, text: string): RecordTest {
 function hasHeader(text: string): RecordTest {
   const hasText = createByteSearch(utf8Encode(text))
   const [, name, part = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? []
-  return (record) =>
-    record
-      .searchHeaders()
-      .some(
-        ({ key, value }) =>
-          key.includes(text) ||
-          (value !== null && hasText(value)) ||
-          (key === name && (decodeHeaderValue(value, key)?.text ?? 'null').includes(part)),
-      )
+  const matches = ({ key, value }: RecordHeader): boolean => {
+    if (key.includes(text)) return true
+    if (value !== null && hasText(value)) return true
+    return key === name && (decodeHeaderValue(value, key)?.text ?? 'null').includes(part)
+  }
+  return (record) => record.searchHeaders().some(matches)
 }
 
 /** In the key, the value or a header. */

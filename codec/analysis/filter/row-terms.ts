@@ -36,7 +36,8 @@ function partTerm(part: RecordPart, operator: Operator, shown: string): FilterTe
   const showsValue = createComparison(shown)
   const text = unquote(shown) ?? shown
   // Escapes in JSON or in a word, and the end of a truncated cell, are not in the bytes.
-  const isInBytes = shown !== 'null' && !shown.endsWith('…') && (text !== shown || !shown.includes('\\'))
+  const hasUnreadEscapes = text === shown && shown.includes('\\')
+  const isInBytes = shown !== 'null' && !shown.endsWith('…') && !hasUnreadEscapes
   const needle = isInBytes ? (binary ?? utf8Encode(text)) : undefined
   const mayBeEqual = needle?.length ? createByteSearch(needle) : undefined
   const test = (record: ListedRecord): boolean => {

@@ -11,7 +11,8 @@ export function findValueEnd(text: string, start: number): number | undefined {
   if (text[start] !== '{' && text[start] !== '[') return undefined
   let depth = 0
   for (let token; (token = JSON_TOKEN.exec(text)?.[0]);) {
-    depth += token === '{' || token === '[' ? 1 : token === '}' || token === ']' ? -1 : 0
+    if (token === '{' || token === '[') depth++
+    else if (token === '}' || token === ']') depth--
     if (depth === 0) return JSON_TOKEN.lastIndex
   }
   return text.length

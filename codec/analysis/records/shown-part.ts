@@ -9,12 +9,16 @@ const isString = ({ format }: DecodedPart): boolean => format === 'text' || form
 /** Most keys need no escapes, and the test takes a fraction of the time of JSON.stringify. */
 const quote = (text: string): string => (/[^ !#-[\]-~]/.test(text) ? JSON.stringify(text) : `"${text}"`)
 
-export const partToJson = (part: DecodedPart | null): string =>
-  !part || part.format === 'unknown' ? 'null' : isString(part) ? quote(part.text) : part.text
+export function partToJson(part: DecodedPart | null): string {
+  if (!part || part.format === 'unknown') return 'null'
+  return isString(part) ? quote(part.text) : part.text
+}
 
 /** In a line of text, before invisible characters are escaped. */
-export const partToText = (part: DecodedPart | null): string =>
-  part?.format === 'bytes' ? `0x${part.text}` : part?.format === 'unknown' ? '?' : partToJson(part)
+export function partToText(part: DecodedPart | null): string {
+  if (part?.format === 'unknown') return '?'
+  return part?.format === 'bytes' ? `0x${part.text}` : partToJson(part)
+}
 
 /** Whether a filter reads it as this text also without quotation marks. */
 const isBareText = (text: string): boolean =>

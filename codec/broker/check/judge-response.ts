@@ -49,16 +49,15 @@ function findOwner(layout: Layout, own: OwnRecords): RecordOwner {
   return layout.problems.some(({ code }) => code === 'trailing-bytes') ? 'unknown' : owner
 }
 
-/**
- * Legal oddities, and remarks on what producers wrote, are no mistakes of the broker. Nor is a controller that is not
- * listed: Kafka lists only the brokers that have the listener which was reached.
- */
-const isDeviation = (entry: Entry): boolean =>
-  entry.severity !== 'info' &&
-  entry.kind !== 'rule' &&
-  entry.code !== 'long-varint' &&
-  !(entry.kind === 'mismatch' && entry.path === 'body.ControllerId') &&
-  !(entry.kind === 'remark' && entry.path.includes('batch['))
+/** Whether an entry is a mistake of the broker. */
+function isDeviation({ kind, code, severity, path }: Entry): boolean {
+  const isLegalOddity = severity === 'info' || code === 'long-varint'
+  if (isLegalOddity || kind === 'rule') return false
+  // Kafka lists only the brokers that have the listener which was reached, so the controller can be missing.
+  if (kind === 'mismatch') return path !== 'body.ControllerId'
+  const isAboutProducer = kind === 'remark' && path.includes('batch[')
+  return !isAboutProducer
+}
 
 /** One writer makes the headers of all APIs. */
 const keyOf = (apiKey: number, { code, path }: Entry): string =>

@@ -178,10 +178,8 @@ function repair(probe: Probe, attempt: FixAttempt, spec: FrameSpec, isFollowUp: 
     layout = probe.read(fixed, spec)
   }
   // The batches confirm the length of their field, whatever is wrong inside them.
-  const isConfirmed =
-    decodesCleanly(layout) ||
-    attempt.isPartial === true ||
-    (attempt.code === 'records-length' && isBrokenOnlyInRecords && !attempt.also?.length)
+  const isLengthConfirmed = attempt.code === 'records-length' && isBrokenOnlyInRecords && !attempt.also?.length
+  const isConfirmed = decodesCleanly(layout) || attempt.isPartial === true || isLengthConfirmed
   return isConfirmed ? { fixed, layout, fix: fixOf(bytes, fixed, changes), also: causes, cost } : undefined
 }
 

@@ -4,7 +4,7 @@ import { bareSpec, UNRECOGNISED_FORMAT } from '../../frame/frame-spec.ts'
 import type { InputChunk, InputHole } from '../../input/model/parsed-input.ts'
 import { secrecyOfLayout, strongestOf } from '../../layout/secrets.ts'
 import { bisect } from '../../bytes/bisect.ts'
-import type { FoundFrame } from './found-frame.ts'
+import { type FoundFrame, secrecyOfFound } from './found-frame.ts'
 
 type BytesWithHoles = Pick<InputChunk, 'bytes' | 'holes'>
 
@@ -16,8 +16,12 @@ function holesWithin(holes: readonly InputHole[], start: number, end: number): I
 
 /** The offsets of the holes in a part of a chunk. A gap between two whole frames belongs to neither. */
 export function listHoles({ bytes, holes }: BytesWithHoles, start: number, end: number, isCut: boolean): number[] {
-  const isBetween = ({ at, isReplaced }: InputHole): boolean =>
-    !isReplaced && ((at === 0 && start > 0) || (start + at === end && end < bytes.length && !isCut))
+  const followsFrame = start > 0
+  const precedesFrame = end < bytes.length && !isCut
+  const isBetween = ({ at, isReplaced }: InputHole): boolean => {
+    if (isReplaced) return false
+    return (at === 0 && followsFrame) || (start + at === end && precedesFrame)
+  }
   return holesWithin(holes, start, end).flatMap((hole) => (isBetween(hole) ? [] : hole.at))
 }
 
@@ -31,7 +35,6 @@ export function withRest(frame: FoundFrame, all: BytesWithHoles): FoundFrame {
   const rest = all.bytes.subarray(frame.bytes.length)
   if (rest.length === 0) return { ...frame, withRest: all }
   const readings = [decodeAs(all.bytes, bareSpec(frame.spec)), decodeAs(rest, { format: UNRECOGNISED_FORMAT })]
-  const own = frame.hasSecrets ? (frame.isUnvetted ? 'unvetted' : 'secret') : undefined
-  const secrecy = strongestOf([own, ...readings.map(secrecyOfLayout)])
+  const secrecy = strongestOf([secrecyOfFound(frame), ...readings.map(secrecyOfLayout)])
   return { ...frame, withRest: all, ...(secrecy && { hasSecrets: true, isUnvetted: secrecy === 'unvetted' }) }
 }

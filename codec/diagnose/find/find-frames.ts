@@ -26,7 +26,7 @@ import { withMarks } from '../../frame/choose-format.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import { bareSpec, type FrameSpec, UNRECOGNISED_FORMAT } from '../../frame/frame-spec.ts'
 import { isProven } from '../../input/proof/proof.ts'
-import { ALL_ROWS, findNamedSecrets, KnownSecrets } from '../../nested/secrets/echoed-secrets.ts'
+import { ALL_ROWS, findNamedSecrets, KnownSecrets, type SecretMark } from '../../nested/secrets/echoed-secrets.ts'
 import { findPrintedMetadataSecrets } from '../../nested/secrets/value-secrets.ts'
 import { isJsonDocument } from '../../nested/values/json.ts'
 import { LOGGED_PROBLEM } from '../../input/prose/no-bytes.ts'
@@ -301,11 +301,9 @@ function frameOf(
   const bytes = all.subarray(start, end)
   const isText = foreign && !BINARY_PROTOCOLS.includes(foreign.protocol)
   // Only its request shows that a response should have a size.
-  const lacksSize =
-    !cut &&
-    frame.format === 'header+body' &&
-    stated.format === undefined &&
-    (frame.side === 'request' || partner !== undefined)
+  const needsSize = frame.side === 'request' || partner !== undefined
+  const isFoundWithoutSize = frame.format === 'header+body' && stated.format === undefined
+  const lacksSize = needsSize && isFoundWithoutSize && !cut
   const spec: FrameSpec = {
     ...bareSpec(frame),
     ...(isText ? { format: 'reading:text' as const } : lacksSize && { lacksSize }),
@@ -314,7 +312,9 @@ function frameOf(
   const layout = known && !cut ? known : decodePlain(bytes, spec)
   // A frame masks its own secrets.
   const isSecretValue = input.hasSecret === true && spec.format.startsWith('reading:')
-  const secretPath = mayBeSecret ? ALL_ROWS : isSecretValue ? ROOT_PATH : undefined
+  const marks: SecretMark[] = []
+  if (mayBeSecret) marks.push([ALL_ROWS, 'secret'])
+  else if (isSecretValue) marks.push([ROOT_PATH, 'secret'])
   return {
     bytes,
     start,
@@ -322,7 +322,7 @@ function frameOf(
     spec,
     sure,
     candidates,
-    ...inspectNested(layout, secrets, input.connection, secretPath === undefined ? [] : [[secretPath, 'secret']]),
+    ...inspectNested(layout, secrets, input.connection, marks),
     ...(foreign && { worst: 'error' as const }),
     holes: listHoles(input, start, end, cut !== undefined),
     leftOut: [],

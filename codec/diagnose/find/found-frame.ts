@@ -1,4 +1,5 @@
 /** The result of a search, whatever its source: frames in order, each with the way to read it. Only types. */
+import type { Secrecy } from '../../layout/secrets.ts'
 import type { SecretMark } from '../../nested/secrets/echoed-secrets.ts'
 import type { Candidate } from '../recognise/candidates.ts'
 import type { LogClock } from './log-timeline.ts'
@@ -148,4 +149,9 @@ export interface FindOptions {
    * @internal
    */
   readonly logClock?: LogClock
+}
+
+export function secrecyOfFound({ hasSecrets, isUnvetted }: Omit<FoundFrame, 'layout'>): Secrecy | undefined {
+  if (!hasSecrets) return undefined
+  return isUnvetted === true ? 'unvetted' : 'secret'
 }

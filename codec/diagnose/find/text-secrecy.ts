@@ -21,7 +21,7 @@ import { findTextSecrets } from '../../nested/secrets/text-secrets.ts'
 import { loadCodecsIn } from '../../records/opened-batches.ts'
 import { withoutQuotations } from '../recognise/foreign.ts'
 import { findFrames } from './find-frames.ts'
-import type { FindOptions, FoundFrame, FoundInput } from './found-frame.ts'
+import { type FindOptions, type FoundFrame, type FoundInput, secrecyOfFound } from './found-frame.ts'
 import { describeSecrets } from './frame-context.ts'
 import { locateFrame } from './frame-places.ts'
 
@@ -98,12 +98,11 @@ export async function markCompressed(frame: FoundFrame): Promise<Partial<Frame>>
 export function judgeReading(source: SourceText, parsed: FoundInput['input'], frames: readonly Frame[]): TextSecrets {
   const inWords = findTextSecrets(source.text)
   const masked = frames.filter(({ hasSecrets }) => hasSecrets)
-  const ofFrames = masked.map(({ isUnvetted }): Secrecy => (isUnvetted === true ? 'unvetted' : 'secret'))
   const locate = (some: readonly Frame[]): Range[] =>
     isInputProblem(parsed) ? [] : some.flatMap((frame) => locateFrame(frame, parsed, source))
   const places = [...locate(masked), ...inWords]
   const encodedPlaces = locate(masked.filter(({ printed }) => !printed))
-  const inBytes = KEY_LOG_LINE.test(source.text) ? 'secret' : strongestOf(ofFrames)
+  const inBytes = KEY_LOG_LINE.test(source.text) ? 'secret' : strongestOf(masked.map(secrecyOfFound))
   return { parsed, frames, places, encodedPlaces, inBytes, inWords: inWords.length > 0 }
 }
 
@@ -167,10 +166,11 @@ export function createGuard(
     const twin = twins.get(hexEncode(frame.bytes))
     if (twin && !twin.hasSecrets) return undefined
     // A chosen form can give the same value without the marks that its text has.
-    if (twin && sameSpec(twin.spec, frame.spec) && (frame.hasSecrets || !frame.printed))
-      return frame.marks || !twin.marks
-        ? undefined
-        : { hasSecrets: true, isUnvetted: twin.isUnvetted, marks: twin.marks }
+    const masksItself = frame.hasSecrets || !frame.printed
+    if (twin && masksItself && sameSpec(twin.spec, frame.spec)) {
+      const lacksMarks = twin.marks && !frame.marks
+      return lacksMarks ? { hasSecrets: true, isUnvetted: twin.isUnvetted, marks: twin.marks } : undefined
+    }
     return {
       ...(frame.foreign && { foreign: withoutQuotations(frame.foreign) }),
       ...(frame.printed && { printed: maskPrinted(frame.printed) }),

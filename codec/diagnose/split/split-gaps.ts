@@ -81,7 +81,8 @@ class GapSplitter {
     readonly gaps: readonly InputHole[],
     readonly chosen: Chosen,
   ) {
-    this.#framing = (chosen.format ? chosen.format === 'recordset' : this.#startsWithBatch()) ? BATCHES : FRAMES
+    const hasBatches = chosen.format ? chosen.format === 'recordset' : this.#startsWithBatch()
+    this.#framing = hasBatches ? BATCHES : FRAMES
   }
 
   split(): Run[] {
@@ -129,8 +130,8 @@ class GapSplitter {
     if (startsValidRecords(head) || startsPartialBatch(head)) return true
     if (head.length < LOG_OVERHEAD || head.length > MAGIC_OFFSET || int32At(head, 0) !== 0) return false
     const end = this.#locate(0, LOG_OVERHEAD + int32At(head, 8))
-    if (!end || end.at < head.length) return false
-    return end.isExact ? end.at === bytes.length || this.#startsBatch(end.at) : false
+    if (!end?.isExact || end.at < head.length) return false
+    return end.at === bytes.length || this.#startsBatch(end.at)
   }
 
   /** Where the frame or batch begins that is not whole at `end`; `end` itself if there is none. */
@@ -230,8 +231,9 @@ class GapSplitter {
     const maxId = this.#lastId + MAX_ID_DISTANCE + missing / MIN_EXCHANGE_BYTES
     if (id === 0 || id < this.#lastId || id > maxId) return false
     const next = bytes.subarray(size)
+    if (next.length < MIN_FRAME_BYTES) return next.length === 0
     const step = int32At(next, hasRequestHeader(next, 4) ? 8 : 4) - id
-    return next.length === 0 || (next.length >= MIN_FRAME_BYTES && step > 0 && step <= MAX_ID_DISTANCE)
+    return step > 0 && step <= MAX_ID_DISTANCE
   }
 }
 
@@ -244,8 +246,13 @@ interface Place {
 /** A batch's header up to the end of its first timestamp. */
 const TIMED_BATCH_BYTES = 35
 
-const mayBeBatch = (bytes: Uint8Array, size: number): boolean =>
-  bytes[MAGIC_OFFSET] === 2 || (bytes[MAGIC_OFFSET]! < 2 && size <= bytes.length && int32At(bytes, LOG_OVERHEAD) !== 0)
+function mayBeBatch(bytes: Uint8Array, size: number): boolean {
+  const magic = bytes[MAGIC_OFFSET]!
+  if (magic === 2) return true
+  const isWholeMessage = magic < 2 && size <= bytes.length
+  // Its CRC tells it from a run of zeros.
+  return isWholeMessage && int32At(bytes, LOG_OVERHEAD) !== 0
+}
 
 const startsRequest = (bytes: Uint8Array, size: number): boolean =>
   size <= bytes.length && decodesAsRequest(bytes.subarray(0, size), 'size+header+body')

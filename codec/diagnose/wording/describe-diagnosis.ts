@@ -14,10 +14,14 @@ export function describeDiagnosis({ layout, ...diagnosis }: Diagnosis): Describe
   const { rootCause: cause, explanations, foreign } = diagnosis
   if (!cause) return diagnosis
   const explanation = explanations[0]?.code === cause.code ? explanations[0] : undefined
-  const problem = cause.problem ?? layout.problems[0]
-  const ownTitle = problem ? titleOfProblem(problem) : 'The bytes do not decode.'
+  const findTitle = (): string => {
+    if (foreign) return 'This is not Kafka.'
+    if (explanation) return `${explanationTitle(explanation)}.`
+    const problem = cause.problem ?? layout.problems[0]
+    return problem ? titleOfProblem(problem) : 'The bytes do not decode.'
+  }
   const described: Diagnostic = {
-    title: foreign ? 'This is not Kafka.' : explanation ? `${explanationTitle(explanation)}.` : ownTitle,
+    title: findTitle(),
     ...adviseOnRootCause(cause, explanation),
     path: findPath(layout, cause.path, cause.offset),
     ...(explanation && { ...findFirstChange(layout, explanation), parts: listParts(layout, explanation) }),

@@ -29,9 +29,12 @@ export function followElements(
 }
 
 /** Such an edit moves nothing, not even in a count. If that stays different, the merge finds another length. */
-const setsScalar = (edit: Edit): boolean =>
-  edit.op === 'set' &&
-  (typeof edit.value !== 'object' || (edit.value instanceof Uint8Array && !edit.path.endsWith('undecoded')))
+function setsScalar(edit: Edit): boolean {
+  if (edit.op !== 'set') return false
+  // Bytes that were not decoded can hold elements.
+  if (edit.value instanceof Uint8Array) return !edit.path.endsWith('undecoded')
+  return typeof edit.value !== 'object'
+}
 
 function applyChange(origins: Origins | undefined, [[next, ...rest], change]: Change): Origins | undefined {
   if (origins === 'unknown') return origins

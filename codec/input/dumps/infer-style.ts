@@ -32,16 +32,16 @@ export function inferStyle(
   hint?: StyleHint,
 ): DumpStyle | undefined {
   const [next] = following
+  const scoreStyle = (style: DumpStyle): number => {
+    if (!next) return style.radix === 16 ? scoreSingleRow(source, row, style, hint) : 0
+    return scoreWith(source.text, row, next, squeezed, style) || scoreWithGap(source.text, row, next, style)
+  }
   let best: DumpStyle | undefined
   let bestScore = 0
   for (const { kind, width, unit, little } of kindsOf(row, hint)) {
     for (const radix of hint?.radix === undefined ? RADIXES : [hint.radix]) {
       const style = { kind, width, unit, little, radix }
-      const score = next
-        ? scoreWith(source.text, row, next, squeezed, style) || scoreWithGap(source.text, row, next, style)
-        : radix === 16
-          ? scoreSingleRow(source, row, style, hint)
-          : 0
+      const score = scoreStyle(style)
       const lead = countConsecutiveRows(source.text, following, style) - rarityOfRadix(row, style)
       const all = score > 0 ? score + lead / 100 : 0
       if (all > bestScore) {

@@ -46,8 +46,8 @@ function reencodeFields(layout: Layout, withHeader: boolean): Uint8Array | undef
 
 export function encodeFields({ side, apiKey, version, header, body }: Line): InputChunk | undefined {
   const api = isCount(apiKey) ? getApi(apiKey) : undefined
-  if (!api || !isCount(version) || !inRange(api.versions, version) || (side !== 'request' && side !== 'response'))
-    return undefined
+  if (side !== 'request' && side !== 'response') return undefined
+  if (!api || !isCount(version) || !inRange(api.versions, version)) return undefined
   const { correlationId, clientId } = Object(header) as Line
   const frame = { side, apiKey: api.apiKey, version } as const
   try {

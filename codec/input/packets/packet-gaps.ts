@@ -17,8 +17,11 @@ export function splitPacketAtGaps(packet: InputChunk, link: number): InputChunk[
   const isTcp = parser.parse(head.bytes, 0, head.bytes.length, link, 0) === 'tcp'
   const { ip, start: payload, sequence } = parser.segment
   const isIpv4 = bytes[ip]! >> 4 === 4
-  const isPlain = isTcp && ip === parser.outerIp && payload <= gaps[0].at && (isIpv4 || bytes[ip + 6] === TCP)
-  if (!isPlain || gaps.some(({ length }) => length === undefined)) return [head]
+  const isTunnelled = ip !== parser.outerIp
+  const hasExtensionHeader = !isIpv4 && bytes[ip + 6] !== TCP
+  const hasWholeHeaders = isTcp && payload <= gaps[0].at
+  if (!hasWholeHeaders || isTunnelled || hasExtensionHeader) return [head]
+  if (gaps.some(({ length }) => length === undefined)) return [head]
   const tcp = ip + (isIpv4 ? 4 * (bytes[ip]! & 15) : IPV6_HEADER)
   const lengthAt = ip + (isIpv4 ? 2 : 4)
   let sent = 0

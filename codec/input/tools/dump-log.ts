@@ -60,8 +60,8 @@ export function followDump(text: string, place: DumpPlace | undefined): { record
 
 /** A record of a later section, with what the lines before that section say. */
 export function placeRecord(record: PrintedRecord, { topic, partition, file, batch }: DumpPlace): PrintedRecord {
-  const own = record.batch ? { ...record.batch, file } : hasOffset(batch, record.offset) ? batch : undefined
-  return { ...record, topic, partition, batch: own }
+  if (record.batch) return { ...record, topic, partition, batch: { ...record.batch, file } }
+  return { ...record, topic, partition, batch: hasOffset(batch, record.offset) ? batch : undefined }
 }
 
 function readDump(text: string, place?: DumpPlace): { records: Literal[]; lines: BatchLines; firstFile: number } {

@@ -44,7 +44,9 @@ function isAssignedByCode(text: string, start: number): boolean {
   const isCall =
     CALL.test(rest) && (keyword !== undefined || WORDS.test(name.replace(/^./, (one) => one.toLowerCase())))
   if (isCall || code.endsWith('environ[]')) return true
-  return rest.trim() === '' && (isNamesake || (semicolon !== undefined && WORDS.test(name)))
+  if (rest.trim() !== '') return false
+  const isStatement = semicolon !== undefined && WORDS.test(name)
+  return isNamesake || isStatement
 }
 
 /** `match` is what the detector has matched, from the name on, and the range is its value. */

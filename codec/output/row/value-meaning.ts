@@ -130,14 +130,8 @@ function choicesOf(table: MeaningTable, code: NodeShape['code']): MeaningChoice[
   const keys = Object.keys(table.values)
   const numeric = code !== 'uuid' && typeOf({ code } as NodeShape) !== 'string'
   // A user's schema can have a number where Kafka has a string.
-  return (
-    numeric
-      ? keys
-          .filter((key) => /^-?\d+$/.test(key))
-          .map(BigInt)
-          .sort((a, b) => (a < b ? -1 : 1))
-      : keys
-  ).map((key) => ({
+  const listNumbers = (): bigint[] => keys.filter((key) => /^-?\d+$/.test(key)).map(BigInt)
+  return (numeric ? listNumbers().sort((a, b) => (a < b ? -1 : 1)) : keys).map((key) => ({
     value: typeof key === 'string' || code === 'int64' ? key : Number(key),
     ...table.values[String(key)]!,
   }))

@@ -28,7 +28,12 @@ const hasWrongSize = ({ bytes, spec, sure }: Omit<FoundFrame, 'layout'>): boolea
 const sizeWithGaps = ({ spec, withRest }: Omit<FoundFrame, 'layout'>): number | undefined =>
   withRest && hasSize(spec) ? Math.max(withRest.bytes.length, 4 + int32At(withRest.bytes, 0)) : undefined
 
-const hasMark = ({ marks = [] }: Pick<FoundFrame, 'marks'>, path: string): boolean => marks.some(([at]) => at === path)
+/** Which bytes of a lone value its text shows to be secret. */
+function findMarkedPart({ marks = [] }: Pick<FoundFrame, 'marks'>): 'all' | 'named' | undefined {
+  const paths = marks.map(([path]) => path)
+  if (paths.includes(ALL_ROWS)) return 'all'
+  return paths.includes(ROOT_PATH) ? 'named' : undefined
+}
 
 export class FrameLister {
   readonly #list: FrameList
@@ -60,9 +65,7 @@ export class FrameLister {
     const { spec, correlationId = 0, time, partner, closed } = frame
     const connection = this.connect(frame.connection)
     const isLoneValue = !frame.printed && kindOfFormat(spec.format) === 'printed-record'
-    const printed = isLoneValue
-      ? toLoneValue(bytes, hasMark(frame, ALL_ROWS) ? 'all' : hasMark(frame, ROOT_PATH) ? 'named' : undefined)
-      : frame.printed
+    const printed = isLoneValue ? toLoneValue(bytes, findMarkedPart(frame)) : frame.printed
     // A record is listed once, with its value.
     const isExtraKey = printed?.part === 'key' && printed.record.value !== null
     const ownKind = printed ? 'printed-record' : hasHeader(spec) && spec.side ? 'message' : kindOfFormat(spec.format)

@@ -43,14 +43,16 @@ function draft(
   const topic = set.topic < 0 ? undefined : notes.topicOf(set.topic)
   const batchOf = topic === undefined ? 'batch' : `batch of ${topic}`
   const [isSent, isStored] = [index === frame.request, list.kind(index) !== 'message']
-  const [deed, advice] = isStored
-    ? [`A ${batchOf} has a wrong CRC.`, 'Replace the file with a copy from another replica, if there is one.']
-    : isSent
-      ? [`${session.client} sent a ${batchOf} with a wrong CRC.`, 'Correct or upgrade the producer.']
-      : [
-          `${session.client} got a ${batchOf} with a wrong CRC from ${listenerOf(session)}.`,
-          'Check the log of that broker, and any proxy on the way. A consumer that verifies CRCs fails at this batch.',
-        ]
+  const describe = (): [deed: string, advice: string] => {
+    if (isStored)
+      return [`A ${batchOf} has a wrong CRC.`, 'Replace the file with a copy from another replica, if there is one.']
+    if (isSent) return [`${session.client} sent a ${batchOf} with a wrong CRC.`, 'Correct or upgrade the producer.']
+    return [
+      `${session.client} got a ${batchOf} with a wrong CRC from ${listenerOf(session)}.`,
+      'Check the log of that broker, and any proxy on the way. A consumer that verifies CRCs fails at this batch.',
+    ]
+  }
+  const [deed, advice] = describe()
   return {
     path,
     judge: () => ({
@@ -71,13 +73,12 @@ function draft(
       ...(isSent && {
         alike: { ...allClients('sent batches with a wrong CRC', applicationOf(session.party)), kind: cause },
       }),
-      explains: (other, self) =>
-        other.client === self.client &&
-        overlaps(other, self) &&
-        (isSent
-          ? hasCode(other, 'retries', 'acks0-connection-closed') &&
-            (other.error ?? ERROR.CORRUPT_MESSAGE) === ERROR.CORRUPT_MESSAGE
-          : hasCode(other, 'read-again', 'consumer-stalled', 'consumer-lag', 'busy-polling')),
+      explains: (other, self) => {
+        if (other.client !== self.client || !overlaps(other, self)) return false
+        if (!isSent) return hasCode(other, 'read-again', 'consumer-stalled', 'consumer-lag', 'busy-polling')
+        const hasOtherError = (other.error ?? ERROR.CORRUPT_MESSAGE) !== ERROR.CORRUPT_MESSAGE
+        return hasCode(other, 'retries', 'acks0-connection-closed') && !hasOtherError
+      },
     }),
   }
 }

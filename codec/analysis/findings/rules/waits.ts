@@ -90,14 +90,15 @@ function describeSlowBroker(model: ClusterModel, delay: Delay, witness: Wait | u
   const { listener } = longest.session
   const broker = capitalise(model.brokers.describe(listener))
   const [length, requests] = [formatDelay(delay) + formatRepeats(delay), `${apisOf(waits)} of ${clientsOf(waits)}`]
+  const describe = (): string => {
+    if (witness) return `${broker} stalled for ${length}, which delayed ${requests}.`
+    if (!longest.isAnswered) return describeSilence(model.brokers.describe(listener), delay)
+    return `${broker} was late to respond to ${requests}, by ${length}. The capture does not show whether the broker or the network was slow.`
+  }
   return {
     ...describeDelay(model, delay),
     subject: { kind: 'broker', name: model.brokers.nameOf(listener) },
-    what: witness
-      ? `${broker} stalled for ${length}, which delayed ${requests}.`
-      : longest.isAnswered
-        ? `${broker} was late to respond to ${requests}, by ${length}. The capture does not show whether the broker or the network was slow.`
-        : describeSilence(model.brokers.describe(listener), delay),
+    what: describe(),
     advice: witness ? "Check the broker's log, its host and the network to it for that time." : '',
     evidence: [
       claimWait(longest),

@@ -72,8 +72,9 @@ function expectContent(batches: readonly FetchedBatch[], partition: number, from
       const [offset, at] = [Number(record.offset), batch.field]
       expectPlace(record, partition, batch, log)
       if (offset < from) continue
-      const isLost = offset > next && (known?.has(next) === true || (next === from && from < minEnd))
-      if (isLost)
+      const isFirstKnown = next === from && from < minEnd
+      const isNextInLog = isFirstKnown || known?.has(next) === true
+      if (offset > next && isNextInLog)
         fail(`The records go on at offset ${offset}, so a consumer loses offset ${next}.`, {
           at,
           cause: next === from ? `${NOT_AT_OFFSET} ${whyFilled ?? ''}`.trimEnd() : 'A batch is skipped.',

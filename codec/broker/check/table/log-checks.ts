@@ -26,6 +26,17 @@ const UNKNOWN_TOPIC_ID = 'd2lyZXNjb3BlLWNoZWNrLg'
 const recordAt = (topic: TopicClient, index: number) => topic.log.recordsOf(topic.first)[index]!
 const offsetAt = (topic: TopicClient, index: number): number => recordAt(topic, index).place!.offset
 
+function explainLateStart(start: number, end: number): string | undefined {
+  if (start === end) return 'Timestamp is ignored.'
+  return start > end ? '-1 (latest) and -2 (earliest) are swapped.' : undefined
+}
+
+/** Whether a check has failed at a field with this name and value. */
+function isFaultAt(error: unknown, name: string, value: number): error is Fault {
+  const at = error instanceof Fault ? error.details.at : undefined
+  return at !== undefined && 'number' in at && at.name === name && at.number === value
+}
+
 export const LOG_CHECKS: readonly Check[] = [
   {
     id: 'produce',
@@ -84,12 +95,7 @@ export const LOG_CHECKS: readonly Check[] = [
       if (start.number > (stored ?? end.number))
         fail(`The earliest offset is ${start.number}, but should be at most ${stored ?? end.number}.`, {
           at: start,
-          cause:
-            start.number === end.number
-              ? 'Timestamp is ignored.'
-              : start.number > end.number
-                ? '-1 (latest) and -2 (earliest) are swapped.'
-                : undefined,
+          cause: explainLateStart(start.number, end.number),
         })
       await topic.expectEnd(end, topic.first)
       // Only `produce` has written before it, so no record of others is read.
@@ -171,9 +177,8 @@ export const LOG_CHECKS: readonly Check[] = [
     after: ['fetch'],
     async run({ topic }) {
       await topic.roundTrip(await topic.makeBatch(2, { hasKeys: false })).catch((error: unknown) => {
-        const at = error instanceof Fault ? error.details.at : undefined
-        const isRefused = at && 'number' in at && at.name === 'ErrorCode' && at.number === ERROR.INVALID_RECORD
-        if (isRefused) skip('the topic refuses records without a key, as a compacted topic does')
+        if (isFaultAt(error, 'ErrorCode', ERROR.INVALID_RECORD))
+          skip('the topic refuses records without a key, as a compacted topic does')
         throw error
       })
     },
@@ -210,11 +215,9 @@ export const LOG_CHECKS: readonly Check[] = [
         [second, await topic.makeBatch(1)],
       ]
       await topic.produce(appends).catch((error: unknown) => {
-        const at = error instanceof Fault ? error.details.at : undefined
-        const isMoved = at && 'number' in at && at.name === 'BaseOffset' && at.number === end + 2
         const cause =
           'Two records for another partition have moved the offsets of this one: the partitions share one log or counter.'
-        throw isMoved ? (error as Fault).with({ cause }) : error
+        throw isFaultAt(error, 'BaseOffset', end + 2) ? error.with({ cause }) : error
       })
       const positions = appends.map(([partition, { records }]) => [partition, records[0]!.place!.offset] as const)
       const reply = await session.call('Fetch', topic.fetchBody(positions))
