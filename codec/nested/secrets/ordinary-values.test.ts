@@ -31,6 +31,11 @@ it.each([
   'cfg.token = options.token',
   'Client(token=token, retries=3)',
   'credentials = Credentials(',
+  'const token = toBase64url(bytes)',
+  'self.token = DEFAULT_TOKEN',
+  'this.key = config.userIdKey',
+  'this.token = response.accessJWT',
+  'this.accessToken = token',
 ])('%s has no secret', (text) => expect(secretsOf(text)).toEqual([]))
 
 it.each([
@@ -58,6 +63,16 @@ it.each([
   ['export API_TOKEN=thistle;', 'thistle'],
   ['Endpoint=sb://a/;SharedAccessKey=thistle;EntityPath=b', 'thistle'],
   ['token: thistle', 'thistle'],
+  ['token=48291057382910473829', '48291057382910473829'],
+  ['https://example.org/x?token=1234567890123456', '1234567890123456'],
+  ['{"access_token": 839201}', '839201}'],
+  ['api.key=123456', '123456'],
+  ['secretKey=1234', '1234'],
+  ['auth ok self.token=eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.abcDEF', 'eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.abcDEF'],
+  ['self.access_token = ghp_16C7e42F292c6912E7710c838347Ae178B4a', 'ghp_16C7e42F292c6912E7710c838347Ae178B4a'],
+  ['final token=xKfQmZpLwR', 'xKfQmZpLwR'],
+  ['a.b.Module required token = thistle;', 'thistle'],
+  ['Endpoint = sb://a/; SharedAccessKey = thistle;', 'thistle'],
   ['the final token = thistle', 'thistle'],
   [String.raw`{"log":"maxToken=512\npassword=thistle"}`, 'thistle'],
   ['{"name":"ssl.key.password","value":"thistle"}', 'thistle'],
