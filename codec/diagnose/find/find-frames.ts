@@ -247,6 +247,7 @@ export function recogniseText(
   if (form === undefined && findKafkaJsonFits(text).length > 0) return asJsonInput(bytes())
   if (form !== undefined) return form === 'binary' ? asBinaryInput(bytes()) : parseSource(source, form)
   const found = preferJoinedFields(text, parseSource(source), source.tracksSpans)
+  if (ACCESS_LOG.test(text)) return found
   if (HTTP_REQUEST.test(text) && !hasProvenBytes(found)) return asBinaryInput(bytes())
   if (!isInputProblem(found) || found.problem !== 'no-bytes') return found
   // The response of a web server is text without a dump, but it can still be recognised.
@@ -257,6 +258,8 @@ export function recogniseText(
 
 /** Its tokens and cookies look like hex or base64. */
 const HTTP_REQUEST = /^[A-Z]{3,20} [^ \n]{1,8192} HTTP\/\d/
+/** A status after the request's line shows a server's log. */
+const ACCESS_LOG = /^[A-Z]{3,20} [^ \n]{1,8192} HTTP\/[\d.]+[ -]+[1-5]\d\d\b/
 
 const hasProvenBytes = (found: ParsedInput | InputProblem): boolean =>
   !isInputProblem(found) &&

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest'
+import { utf8Decode, utf8Encode } from '../../bytes/utf8.ts'
+import { maskBytes } from '../../layout/secrets.ts'
+import { findValueSecrets } from './value-secrets.ts'
+
+function mask(text: string): string {
+  const bytes = utf8Encode(text)
+  return utf8Decode(maskBytes(bytes, findValueSecrets(bytes)))
+}
+
+it.each(["it's thistle", 'a"thistle'])('masks all of the password %s in JSON inside a JSON string', (password) => {
+  const masked = mask(JSON.stringify({ config: JSON.stringify({ password }), size: 4 }))
+  expect(masked).not.toContain('thistle')
+  expect(masked).toContain('"size":4')
+})
+
+it('ends a secret in a JSON string at its own quote', () => {
+  expect(mask(String.raw`{"a":"password=\"abc\" x=1","b":"password='abc' x=1"}`)).toBe(
+    String.raw`{"a":"password=\"***\" x=1","b":"password='***' x=1"}`,
+  )
+})
