@@ -35,8 +35,14 @@ function formatCommand({ exchange }: Deviation): string | undefined {
 
 function formatDeviation(result: CheckResult & Deviation, paint: Paint): string[] {
   const [ink, label, meaning] = HEADINGS[result.status]
-  const { id, expected, came, cause } = result
-  const rows = { Expected: expected, Came: came, At: formatPlace(result), Cause: cause, Show: formatCommand(result) }
+  const { id, expected, actual, cause } = result
+  const rows = {
+    Expected: expected,
+    Actual: actual,
+    At: formatPlace(result),
+    Cause: cause,
+    Show: formatCommand(result),
+  }
   const lines = Object.entries(rows).flatMap(([name, text]) =>
     text === undefined ? [] : `  ${paint('dim', name.padEnd(8))} ${visibleText(text)}`,
   )
@@ -64,7 +70,7 @@ function messageOf(result: CheckResult): string {
   if (result.status === 'passed') return result.expected
   if (result.status === 'skipped') return result.reason
   const place = formatPlace(result)
-  return [result.expected, result.came, place && `At ${place}.`, result.cause].filter(Boolean).join(' ')
+  return [result.expected, result.actual, place && `At ${place}.`, result.cause].filter(Boolean).join(' ')
 }
 
 export function formatCheckJson({ results }: CheckReport): string {

@@ -16,7 +16,7 @@ const MAX_BYTES_PER_SECOND = 16 << 20
 
 export class CrcWarnings {
   readonly #reader: FactReader
-  readonly #told = new Set<string>()
+  readonly #reported = new Set<string>()
   #second = 0
   #checkedBytes = 0
 
@@ -33,15 +33,15 @@ export class CrcWarnings {
     const { list } = this
     const isResponse = list.isResponse(index)
     const apis: readonly number[] = isResponse ? [API.Fetch, API.ShareFetch] : [API.Produce]
-    if (!apis.includes(list.apiKey(index)) || this.#told.size === MAX_WARNINGS) return undefined
+    if (!apis.includes(list.apiKey(index)) || this.#reported.size === MAX_WARNINGS) return undefined
     if (!this.#hasTime(index, bytes.length) || this.#reader.read(index, bytes).isMalformed) return undefined
     const [corrupt] = listCorruptBatches(bytes, this.#reader.details.recordSets, () => undefined)
     if (!corrupt) return undefined
     const { client, broker } = endpointsOf(list.connections[list.connection(index)]!)
     const cause = explainCrc(corrupt.batch)
     const key = `${isResponse ? broker : list.connections[list.connection(index)]!.clientId} ${cause}`
-    if (this.#told.has(key)) return undefined
-    this.#told.add(key)
+    if (this.#reported.has(key)) return undefined
+    this.#reported.add(key)
     return `Warning: ${isResponse ? broker : client} sent a batch with a wrong CRC. ${describeCrcCause(list, index, bytes, cause)}`
   }
 

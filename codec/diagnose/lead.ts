@@ -15,9 +15,9 @@ function makesVerdict(entry: Entry): boolean {
 /** Its path is that of a row. `layouts` are the frame and its decompressed batches. Undefined for a sound frame. */
 export function findLead(assessment: Assessment, layouts: readonly Layout[]): Entry | undefined {
   const layout = layouts[0]!
-  const told = rankEntries(assessment).filter(makesVerdict)
-  const [first] = told
-  const problems = entriesOf({ entries: told }, 'problem')
+  const ranked = rankEntries(assessment).filter(makesVerdict)
+  const [first] = ranked
+  const problems = entriesOf({ entries: ranked }, 'problem')
   const isAboutChecksums = first?.code === 'crc' || first?.code === 'crc-mismatch'
   if (isAboutChecksums && problems.length > 0 && problems.every(({ code }) => code === 'crc-mismatch'))
     return { ...joinChecksums(problems), explanation: first.explanation }

@@ -117,7 +117,6 @@ const REASONS: Record<SkipReason, string> = {
   'damaged-record': 'a truncated or malformed record',
 }
 
-/** Why a part of the text was skipped, in a few words. */
 /** Several numbers in a row, escapes, or a long word of hex or base64. */
 const LIKE_BYTES = /(?:\b(?:0x)?[\da-f]{1,3}[ ,:]{1,3}){4}|\b(?=[a-f]*\d)[\da-f]{8}|\\x[\da-f]{2}|AAA[\w+/]{9}/i
 

@@ -12,7 +12,7 @@ export function nameDumpedLog(frame: RecordFrame, { file = '' }: DumpedBatch): L
 }
 
 /**
- * The offset from which nothing is missing up to this batch. A dump can have been cut or filtered, so only positions show
+ * The offset from which nothing is missing up to this batch. A dump can have been truncated or filtered, so only positions show
  * that compaction has removed the offsets between two batches.
  */
 export function findSeenStart(batch: DumpedBatch, previous: DumpedBatch | undefined): Long {

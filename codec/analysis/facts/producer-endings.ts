@@ -11,8 +11,8 @@ interface Attempt {
   readonly time: Micros
   /** As in its message. */
   readonly epoch: number
-  /** The frame with the broker's answer; undefined until then. */
-  answeredAt: FrameIndex | undefined
+  /** The frame with the broker's response; undefined until then. */
+  responseFrame: FrameIndex | undefined
 }
 
 export interface EndRequest extends Attempt {
@@ -71,10 +71,10 @@ export class ProducerEndings {
   }
 
   /** Whether, by the frame `last`, there was an attempt to end a batch's transaction or a later one, and none is pending. */
-  hasAnswer(sending: Sending, last: FrameIndex): boolean {
+  hasResponse(sending: Sending, last: FrameIndex): boolean {
     const latest = this.#attempts[this.#find(last + 1) - 1]
     return (
-      latest !== undefined && latest.frame >= sending.frame && !isEarlier(latest, sending) && isAnswered(latest, last)
+      latest !== undefined && latest.frame >= sending.frame && !isEarlier(latest, sending) && isResolved(latest, last)
     )
   }
 
@@ -101,7 +101,7 @@ export class ProducerEndings {
       // It ends a later transaction.
       if (attempt.epoch > sending.epoch) return undefined
       const { wanted } = attempt
-      if (!isAnswered(attempt, last)) {
+      if (!isResolved(attempt, last)) {
         if (!unanswered.includes(wanted)) unanswered.push(wanted)
       } else if (attempt.isAccepted) {
         const isCertain = unanswered.every((one) => one === wanted) && !mayFollowUnseen(attempt, sending.time)
@@ -121,8 +121,8 @@ export class ProducerEndings {
   }
 }
 
-const isAnswered = ({ answeredAt }: EndAttempt, last: FrameIndex): boolean =>
-  answeredAt !== undefined && answeredAt <= last
+const isResolved = ({ responseFrame }: EndAttempt, last: FrameIndex): boolean =>
+  responseFrame !== undefined && responseFrame <= last
 
 /** Whether its epoch shows that it concerns a transaction before that of a batch. */
 function isEarlier({ kind, epoch }: EndAttempt, sending: Sending): boolean {

@@ -49,7 +49,7 @@ export function createJudge(
     for (const one of sending ? [sending] : partitions.flatMap(findSending)) {
       const decision = endings.decide(one, last)
       if (decision) return decision
-      if (endings.hasAnswer(one, last)) state = 'unproven'
+      if (endings.hasResponse(one, last)) state = 'unproven'
     }
     return state
   }

@@ -1,4 +1,4 @@
-/** One connection of a check: its requests, and the bytes that came back, cut into frames. */
+/** One connection of a check: its requests, and the bytes that came back, split into frames. */
 import { concat } from '../../bytes/byte-arrays.ts'
 import { int32At, uint16At } from '../../bytes/numbers.ts'
 import { formatDuration } from '../../bytes/quantities.ts'

@@ -7,7 +7,7 @@ import { Fault, Halt, Skip } from './outcomes.ts'
 import { Session } from './session.ts'
 import type { Check, Probe } from './table/check.ts'
 import { BROKER_CHECKS } from './table/checks.ts'
-import { OTHER_WRITER, TopicClient } from './topic-client.ts'
+import { OTHER_PRODUCER, TopicClient } from './topic-client.ts'
 import type { CheckHost, CheckOptions, CheckReport, CheckResult, Deviation, Place } from './types.ts'
 
 const BY_USER = '--skip'
@@ -27,8 +27,8 @@ class CheckRun {
   readonly #passed = new Map<string, Check>()
   /** For each check that has not passed, why those after it are skipped. */
   readonly #reasons = new Map<string, string>()
-  /** The check that has told a mistake, by the mistake's key. */
-  readonly #told = new Map<string, string>()
+  /** The check that has reported a mistake, by the mistake's key. */
+  readonly #reported = new Map<string, string>()
   readonly #results: CheckResult[] = []
   #halt: string | undefined
   #hasAskedForLogin = false
@@ -83,30 +83,33 @@ class CheckRun {
     const obstacle = this.#findObstacle(check)
     if (obstacle !== undefined) return skipped(obstacle)
     const { topic } = this.#probe
-    const { writersMet } = topic
+    const { otherProducerCount } = topic
     const outcome = await this.#excuse(await this.#attempt(check))
     if (outcome instanceof Halt) this.#halt = outcome.message
     if (outcome instanceof Skip) return skipped(outcome.message)
     const isMild = check.isMild === true || outcome?.details.isMild === true
     if (!outcome || isMild) this.#passed.set(id, check)
-    if (!outcome) return topic.writersMet > writersMet ? skipped(OTHER_WRITER) : { id, expected, status: 'passed' }
+    if (!outcome)
+      return topic.otherProducerCount > otherProducerCount
+        ? skipped(OTHER_PRODUCER)
+        : { id, expected, status: 'passed' }
     const { key, silence } = outcome.details
     if (silence === 'unreachable') this.#halt = id === 'frame' ? 'frame failed' : STOPPED
-    const teller = key === undefined ? undefined : this.#told.get(key)
-    if (teller !== undefined) return skipped(`${teller} failed`)
-    if (key !== undefined) this.#told.set(key, id)
+    const reporter = key === undefined ? undefined : this.#reported.get(key)
+    if (reporter !== undefined) return skipped(`${reporter} failed`)
+    if (key !== undefined) this.#reported.set(key, id)
     return { id, expected, ...this.#describe(outcome, isMild) }
   }
 
-  /** Each broken rule is told once, and only if the check itself finds nothing. */
+  /** Each broken rule is reported once, and only if the check itself finds nothing. */
   async #attempt(check: Check, version?: number): Promise<Fault | Skip | undefined> {
     const { session, topic } = this.#probe
     const known = topic.log.acknowledged.length
     session.objections = []
     session.lastExchange = undefined
     const findObjection = (): Fault | undefined => {
-      const untold = session.objections.filter(({ details }) => !this.#told.has(details.key!))
-      return untold.find(({ details }) => details.isMild !== true) ?? untold[0]
+      const unreported = session.objections.filter(({ details }) => !this.#reported.has(details.key!))
+      return unreported.find(({ details }) => details.isMild !== true) ?? unreported[0]
     }
     try {
       await check.run(this.#probe, version)
@@ -123,7 +126,7 @@ class CheckRun {
       // The rules that the same responses break are most likely the same mistake.
       if (version === undefined)
         for (const { details } of session.objections)
-          this.#told.set(details.key!, this.#told.get(details.key!) ?? check.id)
+          this.#reported.set(details.key!, this.#reported.get(details.key!) ?? check.id)
       return error.with({ exchange, key: session.objections.includes(error) ? undefined : error.details.key })
     } finally {
       session.objections = []
@@ -152,7 +155,7 @@ class CheckRun {
     const isPrivate = (exchange?.owner ?? 'own') !== 'own'
     return {
       status: isMild ? 'warning' : 'failed',
-      came: message,
+      actual: message,
       cause,
       place: placeOf(at),
       exchange: isPrivate ? undefined : exchange,

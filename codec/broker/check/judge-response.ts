@@ -59,7 +59,7 @@ function isDeviation({ kind, code, severity, path }: Entry): boolean {
   return !isAboutProducer
 }
 
-/** One writer makes the headers of all APIs. */
+/** One encoder makes the headers of all APIs. */
 const keyOf = (apiKey: number, { code, path }: Entry): string =>
   `${path.startsWith('body') ? apiKey : 'header'} ${code} ${path.replaceAll(/\[\d+]/g, '')}`
 

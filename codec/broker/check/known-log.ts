@@ -122,7 +122,7 @@ export class KnownLog {
       .map(([other, end]) => [end, `That is the end of partition ${other}: the partitions share one log or counter.`])
   }
 
-  /** Where a log ends is left out: another writer can move that. */
+  /** Where a log ends is left out: another producer can move that. */
   describe(partition: number, whyFilled?: string): LogKnowledge {
     const toEntry = (record: WrittenRecord): [number, KnownRecord] => [
       record.place!.offset,

@@ -10,7 +10,7 @@ export interface FaultDetails {
   readonly cause?: string | undefined
   /** Set if no client breaks. */
   readonly isMild?: boolean | undefined
-  /** Faults with the same key are one mistake, which is told once. */
+  /** Faults with the same key are one mistake, which is reported once. */
   readonly key?: string | undefined
   /** By default, the exchange of the field, or else the last one. */
   readonly exchange?: Exchange | undefined
@@ -20,10 +20,10 @@ export interface FaultDetails {
 /** The broker's mistake. The message says what came. */
 export class Fault extends Error {
   constructor(
-    came: string,
+    actual: string,
     readonly details: FaultDetails = {},
   ) {
-    super(came)
+    super(actual)
   }
 
   with(details: FaultDetails): Fault {
@@ -37,8 +37,8 @@ export class Skip extends Error {}
 /** No further check can judge. */
 export class Halt extends Skip {}
 
-export function fail(came: string, details?: FaultDetails): never {
-  throw new Fault(came, details)
+export function fail(actual: string, details?: FaultDetails): never {
+  throw new Fault(actual, details)
 }
 
 export function skip(reason: string): never {
@@ -52,7 +52,7 @@ export const blame =
     throw error instanceof Fault ? error.with({ cause }) : error
   }
 
-/** Wrong values, each with the mistake that gives it; undefined stands for any. The first that fits is told. */
+/** Wrong values, each with the mistake that gives it; undefined stands for any. The first that fits is reported. */
 export type Causes = readonly (readonly [wrong: number | undefined, cause: string])[]
 
 export const findCause = (causes: Causes, value: number): string | undefined =>

@@ -164,21 +164,22 @@ function passesByteSwapped(exchange: PastedExchange, layout: Layout): boolean {
 
 const CORRELATION_ID_OFFSET = 8
 
-/** The row `frame`, which every response must pass. `unanswered` has Acks 0, and was sent before the request. */
+/** The row `frame`, which every response must pass. `acks0Request` has Acks 0, and was sent before the request. */
 export function findHeadFault(
   bytes: Uint8Array,
   request: Uint8Array,
-  unanswered?: Uint8Array,
+  acks0Request?: Uint8Array,
 ): (BrokenRule & Place) | undefined {
   const toAsked = (frame: Uint8Array) => ({
     name: 'the request',
     id: int32At(frame, CORRELATION_ID_OFFSET),
     bytes: frame,
-    isUnanswered: frame === unanswered,
+    hasAcks0: frame === acks0Request,
   })
   const asked = toAsked(request)
   const fault =
-    findSizeFault(bytes, asked, true) ?? findIdFault(bytes, asked, unanswered ? [toAsked(unanswered), asked] : [asked])
+    findSizeFault(bytes, asked, true) ??
+    findIdFault(bytes, asked, acks0Request ? [toAsked(acks0Request), asked] : [asked])
   const wrongSize =
     bytes.length < HEAD_BYTES
       ? 'The response is too short for a size and a correlation id.'

@@ -15,7 +15,7 @@ export interface SentRequest {
   /** How long the broker may hold it. */
   readonly waitMs: number
   /** Produce with Acks 0. */
-  readonly isUnanswered: boolean
+  readonly hasAcks0: boolean
 }
 
 export type Body = Readonly<Record<string, unknown>>
@@ -50,6 +50,6 @@ export function buildRequest(
     id,
     bytes: encodeFrame({ side: 'request', apiKey, version, header: { correlationId: id, clientId }, body: fitted }),
     waitMs: Number(body.maxWaitMs ?? 0),
-    isUnanswered: body.acks === 0,
+    hasAcks0: body.acks === 0,
   }
 }

@@ -5,14 +5,14 @@ import { formatQuantity } from '../../bytes/quantities.ts'
 import { Fault } from './outcomes.ts'
 import type { SentRequest } from './requests.ts'
 
-type Asked = Pick<SentRequest, 'id' | 'bytes' | 'isUnanswered'>
+type Asked = Pick<SentRequest, 'id' | 'bytes' | 'hasAcks0'>
 
 export const SIZE_BYTES = 4
 /** A size and a correlation id. */
 export const HEAD_BYTES = 8
 /** A longer response is not read. */
 export const MAX_RESPONSE_BYTES = 64 * 2 ** 20
-/** A socket's buffer holds at least this much, so a shorter response was not cut by a partial write. */
+/** A socket's buffer holds at least this much, so a shorter response was not truncated by a partial write. */
 const MIN_PARTIAL_WRITE = 4096
 
 const SIZE = { path: 'size', start: 0, end: SIZE_BYTES }
@@ -52,25 +52,25 @@ export function findSizeFault(
   const [size, rest] = [int32At(bytes, 0), bytes.length - SIZE_BYTES]
   const hasExcess = isLast && int32At(bytes, SIZE_BYTES) === id && rest > size
   if (isWholeFrame(bytes, bytes.length) && !hasExcess) return undefined
-  const isCut = size > rest && rest >= MIN_PARTIAL_WRITE && size <= MAX_RESPONSE_BYTES
+  const isPartialWrite = size > rest && rest >= MIN_PARTIAL_WRITE && size <= MAX_RESPONSE_BYTES
   const hasNewline = size === rest - 1 && bytes.at(-1) === 0x0a
-  const otherCause = isCut ? 'One write to a socket may send only a part.' : undefined
+  const otherCause = isPartialWrite ? 'One write to a socket may send only a part.' : undefined
   const cause = findSizeCause(bytes, bytes.length) ?? (hasNewline ? 'A newline follows the frame.' : otherCause)
-  const came =
+  const actual =
     size > MAX_RESPONSE_BYTES && cause === undefined
       ? `The size of the response to ${name} is ${size}, over the limit of 64 MiB.`
       : `The size of the response to ${name} is ${size}, but ${formatQuantity(rest, 'byte')} came after it.`
-  return new Fault(came, { ...details, cause })
+  return new Fault(actual, { ...details, cause })
 }
 
 /** `sent` are the requests of the same connection, in order. */
 export function findIdFault(bytes: Uint8Array, request: Asked, sent: readonly Asked[]): Fault | undefined {
   const id = int32At(bytes, SIZE_BYTES)
   if (id === request.id) return undefined
-  const came = `The correlation id is ${id}, but the request has ${request.id}.`
+  const actual = `The correlation id is ${id}, but the request has ${request.id}.`
   const other = sent.find((one) => one.id === id)
-  const withCause = (cause: string, key?: string): Fault => new Fault(came, { at: CORRELATION_ID, cause, key })
-  if (other?.isUnanswered === true) return withCause('That is a response to Produce with Acks 0, which must get none.')
+  const withCause = (cause: string, key?: string): Fault => new Fault(actual, { at: CORRELATION_ID, cause, key })
+  if (other?.hasAcks0 === true) return withCause('That is a response to Produce with Acks 0, which must get none.')
   if (other && sent.indexOf(other) > sent.indexOf(request))
     return withCause('That is the response to a later request: responses are out of order.', 'order')
   return withCause(explainId(bytes, request, other), 'correlation-id')

@@ -55,7 +55,7 @@ export class Session {
   /** What ApiVersions lists, by the name of the API. */
   readonly apis = new Map<string, { readonly min: number; readonly max: number }>()
   /** The version of ApiVersions that the broker responds to. */
-  helloVersion = 4
+  apiVersionsVersion = 4
   topicId: string | undefined
   /** The broken rules of the running check's responses. They count if the check itself finds nothing. */
   objections: Fault[] = []
@@ -83,14 +83,14 @@ export class Session {
 
   /** As a client picks it. */
   versionOf(api: string): number {
-    return api === 'ApiVersions' ? this.helloVersion : this.listVersions(api)[0]!
+    return api === 'ApiVersions' ? this.apiVersionsVersion : this.listVersions(api)[0]!
   }
 
   build(api: string, body: Body, version = this.versionOf(api), clientId: string | null = 'wirescope'): SentRequest {
     return buildRequest(api, version, body, this.#nextId++, clientId)
   }
 
-  hello(): SentRequest {
+  buildApiVersions(): SentRequest {
     return this.build('ApiVersions', SOFTWARE)
   }
 

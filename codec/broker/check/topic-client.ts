@@ -24,7 +24,7 @@ const UNSUPPORTED_COMPRESSION_TYPE = 76
 /** Long enough for followers to copy a record. */
 export const REPLICATION_MS = 2000
 
-export const OTHER_WRITER = 'another producer writes to the topic, so its offsets cannot be predicted'
+export const OTHER_PRODUCER = 'another producer writes to the topic, so its offsets cannot be predicted'
 
 export class TopicClient {
   /** The partitions that this broker leads, in order. */
@@ -32,8 +32,8 @@ export class TopicClient {
   partitionCount = 0
   /** Whether this run has created it. */
   isNew = false
-  /** How often an offset could not be judged, because another writer's record had taken it. */
-  writersMet = 0
+  /** How often an offset could not be judged, because another producer's record had taken it. */
+  otherProducerCount = 0
 
   constructor(
     private readonly session: Session,
@@ -89,7 +89,7 @@ export class TopicClient {
       if (Math.abs(offset.number) > Number.MAX_SAFE_INTEGER)
         fail(`BaseOffset is ${show(offset)}, which no log reaches.`, {
           at: offset,
-          cause: 'Possible cause: It is little-endian. Kafka is big-endian.',
+          cause: 'It may be little-endian. Kafka is big-endian.',
         })
       if (end !== undefined)
         await this.expectOffset(offset, partition, end, log.explainBaseOffset(partition, end, batch))
@@ -176,12 +176,12 @@ export class TopicClient {
     if (end !== undefined) await this.expectOffset(field, partition, end, this.log.explainEnd(partition, end))
   }
 
-  /** A higher offset is right too, if another writer's record has taken the expected one. */
+  /** A higher offset is right too, if another producer's record has taken the expected one. */
   async expectOffset(field: Field, partition: number, wanted: number, causes: Causes): Promise<void> {
     const isHigher = exists(field) && field.number > wanted
     const records = isHigher ? (await this.peek(partition, wanted)).flatMap((batch) => batch.records) : []
     const isOthers = records.some(({ offset, value }) => Number(offset) === wanted && !this.log.isOwn(value))
-    if (isOthers) this.writersMet++
+    if (isOthers) this.otherProducerCount++
     else expectNumber(field, wanted, causes)
   }
 

@@ -64,7 +64,7 @@ export interface Place {
 /** `failed`: a client breaks. `warning`: it only differs from Apache Kafka. */
 export interface Deviation {
   readonly status: 'failed' | 'warning'
-  readonly came: string
+  readonly actual: string
   readonly cause?: string | undefined
   readonly place?: Place | undefined
   /** Absent if it could show the records of others. */

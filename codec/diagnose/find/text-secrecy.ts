@@ -1,6 +1,6 @@
 /**
  * Secrecy belongs to a text, and not to one reading of it. So a text is also judged whole, with its form detected, and
- * without the incomplete bytes that a cut has left. Any other reading of a secret's characters is masked.
+ * without the incomplete bytes that truncation has left. Any other reading of a secret's characters is masked.
  */
 import { hexEncode } from '../../bytes/hex.ts'
 import type { Range } from '../../bytes/range.ts'
@@ -64,7 +64,7 @@ function withoutIncompleteBytes(text: string): string {
 
 const toSpaces = (text: string): string => text.replace(/[^\n]/g, ' ')
 
-/** The texts before and after a problem, or the text with the quote that a cut has taken. All offsets stay. */
+/** The texts before and after a problem, or the text with the quote that truncation has removed. All offsets stay. */
 function listAroundProblem(text: string, { parsed }: TextSecrets): string[] {
   if (!('problem' in parsed) || parsed.problem === 'no-bytes') return []
   const { problem, offset, token } = parsed

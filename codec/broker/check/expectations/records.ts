@@ -33,13 +33,16 @@ export function listFetched(result: Field): FetchedBatch[] {
 
 const sameOrNull = (a: Uint8Array | null, b: Uint8Array | null): boolean => (a && b ? sameBytes(a, b) : a === b)
 
-function findChangedPart(came: PlainRecord, { key, value, headers = [], timestamp }: KnownRecord): string | undefined {
-  if (!sameOrNull(came.key, key)) return 'key'
-  if (!sameOrNull(came.value, value)) return 'value'
+function findChangedPart(
+  actual: PlainRecord,
+  { key, value, headers = [], timestamp }: KnownRecord,
+): string | undefined {
+  if (!sameOrNull(actual.key, key)) return 'key'
+  if (!sameOrNull(actual.value, value)) return 'value'
   const hasHeader = (wanted: RecordHeader): boolean =>
-    came.headers.some((header) => header.key === wanted.key && sameOrNull(header.value, wanted.value))
+    actual.headers.some((header) => header.key === wanted.key && sameOrNull(header.value, wanted.value))
   if (!headers.every(hasHeader)) return 'headers'
-  return timestamp === undefined || Number(came.timestamp) === timestamp ? undefined : 'timestamp'
+  return timestamp === undefined || Number(actual.timestamp) === timestamp ? undefined : 'timestamp'
 }
 
 function expectPlace(record: PlainRecord, partition: number, { field }: FetchedBatch, log: LogKnowledge): void {
@@ -88,7 +91,7 @@ function expectContent(batches: readonly FetchedBatch[], partition: number, from
   return next
 }
 
-/** Without transactions and other writers, nothing holds records back, and nothing follows the end of the log. */
+/** Without transactions and other producers, nothing holds records back, and nothing follows the end of the log. */
 function expectQuiet(result: Field, batches: readonly FetchedBatch[], from: number, next: number): void {
   const [set, stable, aborted] = [
     result.get('Records'),

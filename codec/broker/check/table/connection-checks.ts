@@ -15,11 +15,11 @@ export const CONNECTION_CHECKS: readonly Check[] = [
     id: 'frame',
     expected: 'A response has its size and the correlation id of its request.',
     async run({ session }) {
-      const [channel, request] = [await session.open(), session.hello()]
+      const [channel, request] = [await session.open(), session.buildApiVersions()]
       await channel.send([request])
       const response = await channel.readFrame(request, undefined, LINGER_MS)
       // A client that is refused can always fall back to v0. `unsupported-version` judges a refusal.
-      if (isVersionRefusal(request.apiKey, response)) session.helloVersion = 0
+      if (isVersionRefusal(request.apiKey, response)) session.apiVersionsVersion = 0
     },
   },
   {
@@ -36,8 +36,8 @@ export const CONNECTION_CHECKS: readonly Check[] = [
           min: api.get('MinVersion').number,
           max: api.get('MaxVersion').number,
         })
-      if (session.helloVersion === 0)
-        session.helloVersion = Math.max(0, Math.min(3, session.apis.get('ApiVersions')!.max))
+      if (session.apiVersionsVersion === 0)
+        session.apiVersionsVersion = Math.max(0, Math.min(3, session.apis.get('ApiVersions')!.max))
     },
   },
   {
@@ -47,7 +47,7 @@ export const CONNECTION_CHECKS: readonly Check[] = [
     async run({ session }) {
       const channel = await session.open()
       const ifSilent = 'Only the first request of a connection is served. Read in a loop.'
-      for (let i = 0; i < 3; i++) await session.ask(channel, session.hello(), ifSilent)
+      for (let i = 0; i < 3; i++) await session.ask(channel, session.buildApiVersions(), ifSilent)
     },
   },
   {
@@ -55,7 +55,7 @@ export const CONNECTION_CHECKS: readonly Check[] = [
     expected: 'A request that arrives in pieces is read whole.',
     after: ['api-versions'],
     async run({ session }) {
-      const [channel, request] = [await session.open(), session.hello()]
+      const [channel, request] = [await session.open(), session.buildApiVersions()]
       await channel.send([request], CUTS)
       await session
         .read(channel, request)
@@ -68,7 +68,10 @@ export const CONNECTION_CHECKS: readonly Check[] = [
     after: ['same-connection'],
     unless: ['split'],
     async run({ session }) {
-      const [channel, requests] = [await session.open(), [session.hello(), session.hello(), session.hello()]]
+      const [channel, requests] = [
+        await session.open(),
+        [session.buildApiVersions(), session.buildApiVersions(), session.buildApiVersions()],
+      ]
       await channel.send(requests)
       for (const request of requests)
         await session.read(channel, request, 'One read can return several frames. Keep the bytes that follow a frame.')
@@ -79,8 +82,12 @@ export const CONNECTION_CHECKS: readonly Check[] = [
     expected: 'Several connections are served at the same time.',
     after: ['api-versions'],
     async run({ session }) {
-      await session.ask(await session.open(), session.hello())
-      await session.ask(await session.open(), session.hello(), 'A second connection waits until the first one closes.')
+      await session.ask(await session.open(), session.buildApiVersions())
+      await session.ask(
+        await session.open(),
+        session.buildApiVersions(),
+        'A second connection waits until the first one closes.',
+      )
     },
   },
 ]

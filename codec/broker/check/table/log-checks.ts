@@ -164,7 +164,7 @@ export const LOG_CHECKS: readonly Check[] = [
       const result = await topic.listOffset(topic.first, timestamp)
       expectOk(result)
       const field = result.get('Offset')
-      // A record of another writer can be earlier in the log, and later in time.
+      // A record of another producer can be earlier in the log, and later in time.
       const isEarlier = field.number >= 0 && field.number < place!.offset
       const earlier = isEarlier ? (await topic.peek(topic.first, field.number)).flatMap(({ records }) => records) : []
       if (earlier.some((one) => Number(one.offset) === field.number && Number(one.timestamp) >= timestamp)) return

@@ -2,7 +2,7 @@
 import { listFetched } from '../expectations/records.ts'
 import type { WrittenBatch } from '../known-log.ts'
 import { expectOk, fail, skip } from '../outcomes.ts'
-import { OTHER_WRITER, REPLICATION_MS } from '../topic-client.ts'
+import { OTHER_PRODUCER, REPLICATION_MS } from '../topic-client.ts'
 import type { Check, Probe } from './check.ts'
 
 const SHORT_WAIT_MS = 400
@@ -59,7 +59,7 @@ export const WAITING_CHECKS: readonly Check[] = [
     after: ['log-end', 'joined'],
     async run({ session, topic }) {
       const body = topic.fetchBody([[topic.first, await topic.findEnd()]], { maxWaitMs: SHORT_WAIT_MS })
-      const [channel, requests] = [await session.open(), [session.build('Fetch', body), session.hello()]]
+      const [channel, requests] = [await session.open(), [session.build('Fetch', body), session.buildApiVersions()]]
       await channel.send(requests)
       for (const request of requests) await session.read(channel, request)
     },
@@ -74,7 +74,7 @@ export const WAITING_CHECKS: readonly Check[] = [
       const [end, start] = [await topic.findEnd(), session.host.now()]
       const result = await topic.fetch(topic.first, end, { maxWaitMs: SHORT_WAIT_MS })
       const waited = Math.round(session.host.now() - start)
-      if (result.get('HighWatermark').number > end) skip(OTHER_WRITER)
+      if (result.get('HighWatermark').number > end) skip(OTHER_PRODUCER)
       if (waited < SHORT_WAIT_MS * 0.75)
         fail(`The empty response came after ${waited} of ${SHORT_WAIT_MS} ms.`, {
           cause: 'MaxWaitMs is ignored, so an idle consumer fetches in a busy loop.',
@@ -89,13 +89,13 @@ export const WAITING_CHECKS: readonly Check[] = [
     async run(probe) {
       const { session, topic } = probe
       const [end, batch] = [await topic.findEnd(), await topic.makeBatch(2)]
-      const [unanswered, next] = [
+      const [acks0Request, next] = [
         session.build('Produce', topic.produceBody([[topic.first, batch]], 0)),
-        session.hello(),
+        session.buildApiVersions(),
       ]
       topic.log.ends.delete(topic.first)
       const channel = await session.open()
-      await channel.send([unanswered, next])
+      await channel.send([acks0Request, next])
       await session.read(channel, next, 'A Produce request with Acks 0 ends the connection, or stops its loop.')
       channel.close()
       await session.host.wait(PAUSE_MS)
