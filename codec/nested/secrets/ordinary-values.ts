@@ -10,8 +10,8 @@ const NUMBER = /^[-+]?\d{1,10}(?:\.\d+)?(?:e[-+]?\d{1,3})?[)\]}]*(?:\.?$|\\[rn])
 
 /** Before a value: a name that counts and identifies nothing, so that even a short number is its secret. */
 const SECRET_NAME =
-  /(?:secret|private|access|api|auth|ssl|tls|keystore|encryption|signing)[._-]?(?:key|token|credentials)\W+$/i
-const MAX_NAME_LENGTH = 40
+  /(?:secret|private|access|api|auth|ssl|tls|keystore|encryption|signing)[._-]?(?:key|token|credentials)(?:\W+value)?\W+$/i
+const MAX_NAME_LENGTH = 80
 /** What stands before the value of an assignment. */
 const TARGET =
   /(?<=(?<declaration>(?:^|[;({])[ \t]{0,80}(?:(?:export|private|public|static) ){0,2}(?:const|let|var|val|final|auto) (?:[\w<>.?]{1,60} )?)?(?<![\w$.>-])(?<target>[\w$.>-]{1,200})(?<operator>[ \t]{0,40}:?=[ \t]{0,40}))/my

@@ -19,3 +19,23 @@ it('ends a secret in a JSON string at its own quote', () => {
     String.raw`{"a":"password=\"***\" x=1","b":"password='***' x=1"}`,
   )
 })
+
+it.each([
+  "password=ab'thistle",
+  'password=ab"thistle x=1',
+  String.raw`password="ab\"thistle"`,
+  String.raw`password="ab\" thistle"`,
+  '{"passwords":["a1","thistle"],"size":4}',
+  '{"passwords": [\n  "a]1",\n  "thistle"\n], "size": 4}',
+  "passwords = ['a1', 'thistle']",
+])('masks every part of the secret in %j', (text) => {
+  expect(mask(text)).toMatch(/password/)
+  expect(mask(text)).not.toContain('thistle')
+})
+
+it.each([
+  ['password="abc" user=bob', 'password="***" user=bob'],
+  ["args=['password=abc', 'user=bob']", "args=['password=***', 'user=bob']"],
+  ['{"passwords":["a1"],"size":4}', '{"passwords":******,"size":4}'],
+  ['{"name":"api.key","value":123456}', '{"name":"api.key","value":******}'],
+])('leaves what follows the secret in %s', (text, masked) => expect(mask(text)).toBe(masked))
