@@ -74,6 +74,12 @@ describe('a term from a row', () => {
   })
 })
 
+it('ends a key with an open bracket at the next term', async () => {
+  const records = ['[a', '[a', 'b'].map((key) => ({ key: utf8Encode(key), value: null }))
+  const { out } = await runWith(['records', '--filter', 'key=[a offset=1'], await encodeRecords([{ records }]))
+  expect(out.trimEnd().split('\n')).toEqual([expect.stringContaining('offset=1')])
+})
+
 it('reads a word as text, and hex as the bytes of any key', async () => {
   const segment = await segmentOf([...['key0', 'key01', 'null', '0x00ff'].map(utf8Encode), null, Uint8Array.of(0, 255)])
   const offsetsOf = async (filter: string) =>

@@ -4,7 +4,7 @@ const STRING = /"(?:\\.|""|[^"\\])*("|\\?$)/sy
 const JSON_TOKEN = /"(?:\\.|[^"\\])*"?|[[\]{}]/gs
 const ESCAPE = /""|\\(?:u\{(10[\da-fA-F]{4}|[\da-fA-F]{1,5})\}|u[\da-fA-F]{4}|["\\/bfnrt])/g
 
-/** The end of the string or JSON that starts here, or of the text if it is not closed. Undefined for a plain word. */
+/** The end of the string or JSON that starts here, or of the text for a shortened value. Undefined for a plain word. */
 export function findValueEnd(text: string, start: number): number | undefined {
   STRING.lastIndex = JSON_TOKEN.lastIndex = start
   if (STRING.test(text)) return STRING.lastIndex
@@ -15,7 +15,7 @@ export function findValueEnd(text: string, start: number): number | undefined {
     else if (token === '}' || token === ']') depth--
     if (depth === 0) return JSON_TOKEN.lastIndex
   }
-  return text.length
+  return text.trimEnd().endsWith('…') ? text.length : undefined
 }
 
 /** The text in quotation marks; undefined for any other value. A backslash that starts no escape stands for itself. */
