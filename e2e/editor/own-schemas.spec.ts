@@ -149,7 +149,9 @@ test('decodes, edits and shares an API of the user’s own', async ({ page, brow
   await embed.close()
 })
 
-test('names a pasted schema after its message, also if its keys are sorted', async ({ page }) => {
+test('names a pasted schema after its message, also with sorted keys, and while the dialog is open', async ({
+  page,
+}) => {
   await openApi(page, 'Heartbeat', '?v=4')
   const fields = [{ name: 'Seat', type: 'int32', versions: '0+' }]
   for (const side of ['Request', 'Response']) {
@@ -158,7 +160,6 @@ test('names a pasted schema after its message, also if its keys are sorted', asy
     await expect(page.locator('body')).toContainText(
       side === 'Request' ? 'pasted-BookRequest.json' : 'Book v0 response',
     )
-    await page.keyboard.press('Escape')
   }
   await page.goto('api/Book/?side=request')
   await expect(schemaLine(page)).toContainText('pasted-BookRequest.json')
@@ -219,6 +220,23 @@ test('leaves a version that only the user’s schema has, and keeps what is swit
   await schemaLine(page).getByRole('button', { name: 'Schemas' }).click()
   await page.getByRole('button', { name: 'Use earlier/HeartbeatRequest.edited.json' }).click()
   await expect(page.getByRole('link', { name: 'Heartbeat v5 request' })).toBeVisible()
+})
+
+test('Undo of the way back to Kafka’s schema brings the edits of the user’s version back', async ({ page }) => {
+  await openApi(page, 'Heartbeat', '?v=4')
+  await editSchema(page, '"0-4"', '"0-5"')
+  await expect(page).toHaveURL(/v=5/)
+  await showView(page, 'Grid')
+  await type(page, 'request', 'body.GroupId', 'mine')
+  await page.keyboard.press('Enter')
+  await schemaLine(page).getByRole('button', { name: 'Use Kafka’s schema' }).click()
+  await expect(page.getByRole('main')).toContainText('This schema has no v5')
+  await page.locator('.message').getByRole('button', { name: 'Undo' }).click()
+  await expectValue(page, 'request', 'body.GroupId', 'mine')
+  await expect(page).toHaveURL(/v=5/)
+  await expect(schemaLine(page)).toContainText('your schema')
+  await expect(page.getByRole('main')).not.toContainText('This schema has no v5')
+  await expectStored(page, [/^Heartbeat v5/])
 })
 
 test('an edit of a link’s schema is the user’s own', async ({ page, browser }) => {

@@ -8,7 +8,11 @@ import {
   type Side,
   withCatalog,
 } from '../../../codec/index.ts'
+import { currentEntry, currentUrl } from '../../routing/browser-history.ts'
+import { navigate } from '../../routing/router.ts'
+import { flushWrites } from '../../ui/flush-writes.ts'
 import { offer } from '../../ui/messages.ts'
+import { storedDocumentHref } from '../recent/open-documents.ts'
 import {
   hasApi,
   hasOwnFiles,
@@ -52,8 +56,16 @@ export const keepFilesOf = (file: SchemaFile): void => changeLayers(adoptFiles(k
 /** Makes a change, and offers to take it back. */
 function changeUndoably(change: Partial<Layers>, text: string): void {
   const { stored, kept, setAside } = readLayers()
+  void flushWrites()
+  const [{ pathname, search }, earlier] = [currentUrl(), currentEntry()?.shown]
   changeLayers(change)
-  offer(text, { label: 'Undo', run: () => changeLayers({ stored, kept, setAside }) })
+  const undo = (): void => {
+    changeLayers({ stored, kept, setAside })
+    // Edits that the other schema could not show were left in a document of their own.
+    const isLeft = earlier?.edited?.length && currentEntry()?.shown?.document !== earlier.document
+    if (isLeft && currentUrl().pathname === pathname) navigate(storedDocumentHref(pathname + search, earlier.document))
+  }
+  offer(text, { label: 'Undo', run: undo })
 }
 
 export interface Report {
