@@ -1,5 +1,5 @@
 /** The dialog in which schemas are added, chosen for an id or a topic, and removed. */
-import { useId, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useId, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import {
   formatSchemaProblem,
@@ -42,11 +42,21 @@ function AddForm() {
   const [text, setText] = useState('')
   const [error, setError] = useState<string>()
   const errorId = useId()
-  const add = async (): Promise<void> => {
-    const refusal = text.trim() === '' ? 'Paste a schema first.' : await addPastedSchema(text)
+  const add = async (added: string): Promise<void> => {
+    const refusal = added.trim() === '' ? 'Paste a schema first.' : await addPastedSchema(added)
     setError(refusal)
-    if (refusal === undefined) setText('')
+    if (refusal !== undefined) setText((now) => now || added)
+    else setText((now) => (now === added ? '' : now))
   }
+  // The page takes no paste while a dialog is open, and this one can ask for a further schema.
+  const onPaste = useEffectEvent(({ target, clipboardData }: ClipboardEvent) => {
+    if (!(target instanceof HTMLTextAreaElement)) void add(clipboardData?.getData('text/plain') ?? '')
+  })
+  useEffect(() => {
+    const listening = new AbortController()
+    document.addEventListener('paste', (event) => onPaste(event), { signal: listening.signal })
+    return () => listening.abort()
+  }, [])
   return (
     <>
       <textarea
@@ -75,7 +85,7 @@ function AddForm() {
         >
           Choose folder
         </FileButton>
-        <Button variant={text === '' ? 'line' : 'solid'} onClick={add}>
+        <Button variant={text === '' ? 'line' : 'solid'} onClick={() => void add(text)}>
           Add pasted schema
         </Button>
       </div>
