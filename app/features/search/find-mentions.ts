@@ -14,6 +14,7 @@ import { listDescribedSettings } from '../../text/reference/settings.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
 import { CONCEPTS } from './concepts.ts'
 import { RECORD_CONCEPTS } from './record-concepts.ts'
+import { withVersionLast } from './search-apis.ts'
 import type { SearchIndex } from './search-index.ts'
 import type { SearchMatch } from './search-match.ts'
 import { CONTRACTION, isStopWord, VAGUE_WORDS } from './stop-words.ts'
@@ -113,8 +114,7 @@ function splitQuestion(question: string, spellings: ReadonlyMap<string, unknown>
   // Other dots are those of a path such as `request.maxWaitMs`, or of a sentence without a space behind it.
   const keepsDots = (word: string): boolean =>
     /^v?[\d.]+$/.test(word) || (word === word.toLowerCase() && spellings.has(toKey(word)))
-  const text = question
-    .slice(0, MAX_QUESTION_LENGTH)
+  const text = withVersionLast(question.slice(0, MAX_QUESTION_LENGTH))
     .replace(CONTRACTION, '')
     .replace(/\b(kip|error|code|key)(?=\d)/gi, '$1 ')
     .replace(WORD, (word) => (keepsDots(word) ? word : word.replaceAll('.', ' ')))

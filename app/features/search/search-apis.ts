@@ -10,6 +10,9 @@ export interface ApiMatch {
   readonly rank: number
 }
 
+/** `Fetch v12 response`, as the site writes it, becomes `Fetch response v12`. */
+export const withVersionLast = (query: string): string => query.replace(/\b(v\d+)\s+(request|response)\b/gi, '$2 $1')
+
 /** The APIs that match `query`, best first. An empty query gives all APIs, sorted by key. */
 export function searchApis(query: string, apis: readonly ApiInfo[]): ApiMatch[] {
   const wanted = query

@@ -7,7 +7,7 @@ import { KIPS } from './kips.ts'
 import { WIRE_TYPES, type WireType } from '../../text/reference/wire-types.ts'
 import { SEARCHED_PAGES, wireTypeHref } from './pages.ts'
 import { RECORD_CONCEPTS } from './record-concepts.ts'
-import { matchName, searchApis } from './search-apis.ts'
+import { matchName, searchApis, withVersionLast } from './search-apis.ts'
 import type { SearchIndex } from './search-index.ts'
 import { LESSONS } from './search-lessons.ts'
 import type { Ranked } from './search-match.ts'
@@ -19,7 +19,7 @@ const MESSAGE_RANK = 2.5
 
 /** The matches of each kind, in the order of `KIND_HEADINGS`. Without an index only APIs are found. */
 export function searchNames(typed: string, index: SearchIndex | null): Ranked[][] {
-  const query = typed
+  const query = withVersionLast(typed)
     .replace(/\s+/g, ' ')
     .replace(/\bkip[\s_]*(?=\d)/i, 'kip-')
     .replace(/^ ?0x[\da-f]{1,4} ?$/i, (hex) => String((Number(hex) << 16) >> 16))

@@ -109,6 +109,8 @@ it.each([
   ['What is the TopicId in a Metadata response?', /^api\/Metadata\/.*side=response.*TopicId$/],
   ['what is MaxBytes in sharefetch good for', /^api\/ShareFetch\/.*MaxBytes$/],
   ['what is new in Metadata version 12?', /^api\/Metadata\/\?v=12&/],
+  ['fetch v12 response', /^api\/Fetch\/\?v=12&.*side=response$/],
+  ['what is in a Metadata v9 response?', /^api\/Metadata\/\?v=9&.*side=response$/],
   ['show me a fetch response, please', /^api\/Fetch\/.*side=response$/],
 ])('“%s” opens the message that it names', (question, href) => {
   expect(searchAll(question, index)[0]!.href).toMatch(href)
