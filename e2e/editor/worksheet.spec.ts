@@ -61,7 +61,6 @@ test('the picture of a comparison has both frames, and the marks of the page', a
   await page.goto('compare/')
   await page.getByRole('button', { name: 'Try Fetch v11 against v13' }).click()
   await openPicture(page)
-  await dialog(page).getByRole('group', { name: 'What to share' }).getByRole('button', { name: 'Both' }).click()
   const { name, text } = await saveSvg(page)
   expect(name).toBe('Fetch-v11-request-and-Fetch-v13-request.svg')
   for (const part of ['>A: Fetch v11', '>B: Fetch v13', '>− Topic<', '>+ TopicId<']) expect(text).toContain(part)
@@ -69,20 +68,16 @@ test('the picture of a comparison has both frames, and the marks of the page', a
 
 test('a typed caption stays with its comparison', async ({ page }) => {
   const caption = dialog(page).getByRole('textbox', { name: 'Caption' })
-  const openBoth = async (): Promise<void> => {
-    await openPicture(page)
-    await dialog(page).getByRole('group', { name: 'What to share' }).getByRole('button', { name: 'Both' }).click()
-  }
   const compare = async (): Promise<void> => {
     await more(page, 'Compare with', 'Another version')
     await expect(page.getByRole('heading', { level: 1, name: 'Compare' })).toBeVisible()
-    await openBoth()
+    await openPicture(page)
   }
   await openApi(page, 'Heartbeat', '?v=4&values=example')
   await compare()
   await caption.fill('Week 2')
   await page.keyboard.press('Escape')
-  await openBoth()
+  await openPicture(page)
   await expect(caption).toHaveValue('Week 2')
   await page.keyboard.press('Escape')
   // A load of the page would forget all captions.

@@ -101,7 +101,7 @@ function ShareChoices({
     chooseShared(isBoth ? shown : shown.slice(current, current + 1), shown[current], pictured),
   )
   const [mode, setMode] = useState<(typeof MODES)[number]['value']>(pictured ? 'picture' : 'link')
-  const [wanted, setWanted] = useState(story ? undefined : first?.id)
+  const [wanted, setWanted] = useState<string>()
   const [linked, setLinked] = useState<'frames' | 'page'>('frames')
   const linksToPage = page !== undefined && linked === 'page'
   const drawings = (mode === 'picture' && story ? story.drawings : []).map((one, i) => ({
@@ -114,7 +114,8 @@ function ShareChoices({
     ...subjects.map(({ id, label }) => ({ value: id, label })),
     ...(both && mode === 'picture' ? [{ value: 'both', label: 'Both' }] : []),
   ]
-  const chosen = (choices.find(({ value }) => value === wanted) ?? choices[0])?.value ?? ''
+  const preferred = [wanted, !pictured && 'both', !story && first?.id, choices[0]?.value]
+  const chosen = preferred.find((one): one is string => choices.some(({ value }) => value === one)) ?? ''
   const isOffered = {
     link: true,
     embed: true,
