@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { getApi } from '../../../codec/index.ts'
 import { createExchange } from './exchange.ts'
 import { followVersion } from './follow-version.ts'
+import { selectionStore } from '../../document/selection.ts'
 
 test.each([
   [4, 18, 'since v7'],
@@ -13,4 +14,13 @@ test.each([
   exchange.setVersion(to)
   const { layout } = exchange.request.store.getState()
   expect(exchange.store.getState().steps.request?.(layout, layout.row('body.SessionId'))?.label).toBe(label)
+})
+
+test('a step that loses a selected element names its array', () => {
+  const exchange = createExchange(getApi('ListGroups')!, 4, { filling: 'example' })
+  followVersion(exchange)
+  selectionStore.getState().select('request', 'body.StatesFilter[0]', 'tree')
+  exchange.setVersion(3)
+  expect(selectionStore.getState().selected).toMatchObject({ path: 'body', note: 'v3 does not have StatesFilter.' })
+  selectionStore.getState().clear()
 })

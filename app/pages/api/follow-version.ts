@@ -111,11 +111,11 @@ export interface Successor {
 function successorOf(before: Layout, after: Layout, path: string, { from, to }: VersionStep): Successor | undefined {
   const row = before.row(path)
   if (row < 0) return undefined
-  const name = before.name(row)
   for (let at = row; at > 0; at = before.parent(at)) {
     const parent = before.path(before.parent(at))
     const above = after.row(parent)
     const { field } = before.shape(at)
+    const name = before.name(at)
     const candidates = above < 0 || field === undefined ? [] : replacements(after, above, field.schema, { from, to })
     const [only] = candidates
     if (candidates.length === 1 && only !== undefined)
