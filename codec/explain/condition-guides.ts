@@ -56,6 +56,10 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
         settings: ['socket.request.max.bytes'],
       },
       { title: 'The broker stopped or restarted' },
+      {
+        title: 'A response could not be parsed',
+        detail: 'A decoder also reports an unexpected EOF if a response ends before its last field.',
+      },
     ],
   },
   'connection-refused': {

@@ -163,7 +163,7 @@ const CLAUSES: Record<Exclude<ProblemCode, keyof typeof PREDICATES>, Sentence> =
   'trailing-bytes': (_, a) =>
     `${bytes(a)} ${Number(a) === 1 ? 'is' : 'are'} left over after the last field. An earlier field may be misaligned, or the version or the size is wrong`,
   'unknown-api': (e, a) =>
-    `${a} is not a known API key: this catalog has ${e}, Kafka's protocol as of ${CATALOG_DATE}. Either ${Number(a) >= MIN_VENDOR_KEY ? "it is a vendor's own API" : 'the API is newer'}, or the request does not begin here`,
+    `${a} is not a known API key: this catalog has ${e}, Kafka's protocol as of ${CATALOG_DATE}. Either ${Number(a) >= MIN_VENDOR_KEY ? "it is a vendor's own API" : 'the API is newer'}, or the request does not begin here. To decode such an API, supply its schemas`,
   'unknown-version': (e, a) =>
     `version ${a} is unknown; the known versions are ${e}. Choose one of them to see whether its layout fits`,
   'newer-version': (e, a) =>
