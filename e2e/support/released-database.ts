@@ -9,12 +9,10 @@ interface DatabaseDump {
   readonly stores: readonly { name: string; keyPath: string | null; keys: string[]; values: unknown[] }[]
 }
 
-/** Writes the database of a release before the site first runs, then opens one of its documents. */
-export async function openStored(
-  page: Page,
-  title: RegExp,
-  release: Parameters<typeof readFixture>[0] = '0.1.0-fea7e06',
-): Promise<void> {
+type Release = Parameters<typeof readFixture>[0]
+
+/** Writes the database of a release before the site first runs. */
+export async function writeDatabase(page: Page, release: Release): Promise<void> {
   const json = readFixture(release, 'indexeddb.json').toString()
   // Documents expire after 30 days.
   await page.clock.setSystemTime((JSON.parse(json) as DatabaseDump).savedAt)
@@ -41,6 +39,11 @@ export async function openStored(
     })
     opening.result.close()
   }, json)
+}
+
+/** Then opens one of its documents. */
+export async function openStored(page: Page, title: RegExp, release: Release = '0.1.0-fea7e06'): Promise<void> {
+  await writeDatabase(page, release)
   await page.goto('')
   await page.getByRole('region', { name: 'Recent documents' }).getByRole('link', { name: title }).click()
 }

@@ -14,6 +14,7 @@ it.each([
   ['1.6.0', 0],
   ['1.7.0', 2],
   ['2.0.0', 2],
+  ['3.0.0', 2],
 ] as const)('each page has the ids that it had in %s', (release, minPages) => {
   const pages = readFixture(release, 'anchors.txt').toString().trim().split(/\r?\n/)
   expect(pages.length).toBeGreaterThan(minPages)

@@ -16,6 +16,7 @@ export const CLI_RELEASES = [
   '1.6.0',
   '1.7.0',
   '2.0.0',
+  '3.0.0',
 ] as const
 
 /** Later releases have only the formats that they added. */
