@@ -30,7 +30,7 @@ describe('real output', () => {
       const { records, notes } = await listRecords(read(name))
       expect(records).toMatchObject(SENT)
       expect(records).toMatchObject([{ headers: HEADERS }, {}, {}, {}, {}, { headers: STACK_TRACE }])
-      expect(notes).toBe('')
+      expect(notes).toMatch(/^Headers were split at commas, .*"kcat -J"\.$/)
     },
   )
 
