@@ -81,7 +81,7 @@ interface Probe {
   locate(target: Target): Promise<[x: number, y: number] | undefined>
   /** Remembers where a target is. */
   pin(target: Target): void
-  /** How far the pinned target has moved down, and whether it has slid aside from the pointer. A row may move to reveal the focus. */
+  /** How far the pinned target has moved down, and whether it has slid aside from the pointer. A row may move to reveal the focus or a new element. */
   measureJump(): { readonly y: number; readonly hasLeftPointer: boolean }
 }
 
@@ -102,6 +102,15 @@ export function installProbe(): void {
   const isUsable = (element: Element): boolean =>
     isVisible(element) && !element.matches(':disabled, [aria-disabled=true]')
   const nameOf = (element: Element): string => element.ariaLabel ?? element.textContent.trim()
+
+  /** Add shows the whole new element, which is the last of its array. */
+  function findLastAdded(button: Element): HTMLElement | undefined {
+    if (!button.matches('.row-add')) return undefined
+    const array = button.closest<HTMLElement>('[data-path]')?.dataset['path']
+    return all('[data-path]', button.closest('.tree')).findLast(({ dataset }) =>
+      dataset['path']?.startsWith(`${array}[`),
+    )
+  }
 
   function readRow(row: HTMLElement): RowState {
     const input = row.querySelector<HTMLInputElement>('.editor-input[aria-invalid=false]')
@@ -239,7 +248,8 @@ export function installProbe(): void {
         document.activeElement!.closest('[role=treeitem]') ?? all('.pane.is-current .tree .is-selected')[0]
       const focus = (focused ?? element).getBoundingClientRect()
       const view = element.closest('.tree-part')!.getBoundingClientRect()
-      const revealsBelow = y < 0 && focus.bottom - y > Math.min(view.bottom, innerHeight) - MARGIN.bottom
+      const { bottom } = (findLastAdded(element) ?? focused ?? element).getBoundingClientRect()
+      const revealsBelow = y < 0 && bottom - y > Math.min(view.bottom, innerHeight) - MARGIN.bottom
       const revealsAbove = y > 0 && focus.top - y < pinned.view.top + MARGIN.top
       const isReveal = revealsBelow || (revealsAbove && view.top === pinned.view.top)
       // The row has to stay where the reveal has left it, also if its editor shrinks again.
