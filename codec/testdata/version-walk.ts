@@ -33,6 +33,7 @@ const MOVED: Readonly<Record<string, readonly [RegExp, string]>> = {
   ListOffsetsResponse: [/\.Offset$/, '.OldStyleOffsets[0]'],
   OffsetFetchRequest: [/^(GroupId|Topics)/, 'Groups[0].$1'],
   OffsetFetchResponse: [/^(ErrorCode|Topics)/, 'Groups[0].$1'],
+  UpdateFeaturesRequest: [/AllowDowngrade$/, 'UpgradeType'],
 }
 
 const namesTopic = ({ name, schema, type }: ResolvedField): boolean =>
