@@ -12,6 +12,7 @@ import { find, findAll, renderApp, shownPaste, textOf } from '../testing/render-
 
 const SEED = Number(process.env.TEST_SEED ?? 1 + Math.floor(Math.random() * 1e6))
 const API_VERSIONS = '00000010001200000000006300066d792d617070'
+const API_VERSIONS_RESPONSE = '00000010000000630000000000010012 00000004'
 const HEARTBEAT = '00000017000c00000000000700016100016700000001 00036d2d31'
 const FETCH =
   '0000003c0001000400000001000161ffffffff000001f40000000103200000000000000100066f72646572730000000100000000000000000000000000100000'
@@ -42,7 +43,8 @@ async function judge(text: string) {
 const withoutHedge = (title: string) => title.replace(/^\w+ cause: |\.$/g, '').toLowerCase()
 
 async function expectOneJudgement({ request, broken, mistakes }: Trial & Recorded) {
-  const lines = [API_VERSIONS, ...(request ? [hexEncode(request)] : []), hexEncode(broken)]
+  // A whole exchange comes first, because a request and the frame that may answer it are shown without a list.
+  const lines = [API_VERSIONS, API_VERSIONS_RESPONSE, ...(request ? [hexEncode(request)] : []), hexEncode(broken)]
   const { decode, list, pane } = await judge(lines.join('\n'))
   const name = `${mistakes}, seed ${SEED}: ${hexEncode(broken).slice(0, 400)}`
   if (!decode) {
