@@ -163,8 +163,11 @@ function AssignedPartitions({
     return <StateValueView of={ranges} format={formatRanges} />
   }
   const revoking = partitionsOf(owned?.value, topic).filter((i) => !now.includes(i))
+  // For speech input, the name has every number that is shown, in that order.
+  const shown = [...now, ...revoking].sort((a, b) => a - b).join(', ') || 'none'
+  const label = `Partitions: ${shown}${revoking.length > 0 ? `; must revoke ${formatRanges(revoking)}` : ''}`
   return (
-    <SourceLink source={assignment} className="state-slots" label={`Partitions: ${formatRanges(now)}`}>
+    <SourceLink source={assignment} className="state-slots" label={label}>
       {slots.map((i) =>
         now.includes(i) ? (
           <i key={i} className={assignment.isChanged && !before.includes(i) ? 'is-changed' : 'is-owned'}>
