@@ -37,6 +37,15 @@ test('a hung transaction on a busy cluster is one finding, with three brokers as
   await expect(page.getByRole('tab', { name: 'Brokers 3' })).toBeVisible()
 })
 
+test('the tables say that they leave out malformed frames, as long as the filter has one', async ({ page }) => {
+  await page.goto('')
+  await startDrop(page, 'kcat-group-sll.pcap', captureBytes('kcat-group-sll.pcap'))
+  const note = page.getByText(/frames are malformed, so the totals can lack/)
+  await expect(note).toBeVisible()
+  await page.getByRole('searchbox', { name: 'Filter exchanges' }).fill('Fetch')
+  await expect(note).toBeHidden()
+})
+
 test('a dead broker is one finding with its effects, beside the lanes and partitions that show it', async ({
   page,
 }) => {

@@ -1,11 +1,13 @@
 /** Computes the overview of the exchanges that match the filter, in time slices, and again when they change. */
 import {
+  describeCoverage,
   type GroupHistory,
   type Inspection,
   intervalAt,
   isFirst,
   isOfStoredFile,
   listPartitions,
+  measureCoverage,
   type Occurrence,
   timeRangeOf,
   type TimeScale,
@@ -121,6 +123,7 @@ export class OverviewRun {
       findings: inspection.findings.report(shown.filter.terms.length === 0 ? undefined : this.#matches),
       omittedFindings: inspection.findings.omitted,
       tables,
+      tableNotes: describeCoverage(measureCoverage(undefined, traffic.caveats())),
       partitions: listPartitions(inspection.model, topics),
       profiles: inspection.profiles.reportBySoftware(inspection.model.parties.software),
       groups: this.#histories(groups),

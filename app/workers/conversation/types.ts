@@ -122,6 +122,8 @@ export interface OverviewData {
   readonly findings: readonly Finding[]
   readonly omittedFindings: number
   readonly tables: TrafficTables
+  /** What the tables leave out. */
+  readonly tableNotes: readonly string[]
   /** The clients' profiles. They cover the whole conversation, whatever the filter. */
   readonly profiles: readonly ClientProfile[]
   /** The partitions of the topics that match the filter, with their last values in the whole conversation. */

@@ -91,7 +91,6 @@ export class Inspection {
     block[index % BLOCK_SIZE] = facts
     this.#length = index + 1
     learnSecrets(this.list, index, frame.bytes)
-    if (facts.isMalformed) this.list.addCaveat('uncounted-frame')
     if (facts.records > 0) this.#inspectRecords(frame)
     if (!isKnownMessage(frame)) return
     if (index !== frame.request) this.#inspectResponse(frame)

@@ -114,7 +114,7 @@ export function summarise(inspection: Inspection, only?: ReadonlySet<number>): S
         })),
       })),
     skipped: list.skipped,
-    coverage: measureCoverage(list),
+    coverage: measureCoverage(list, traffic.caveats()),
   }
 }
 

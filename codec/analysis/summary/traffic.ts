@@ -1,5 +1,6 @@
 /** Sums exchanges by client, API, topic, broker and time. */
 import { API, apiName } from '../../catalog/api-keys.ts'
+import type { CaveatCounts } from '../../conversation/coverage.ts'
 import { clientIdOf } from '../filter/filter-terms.ts'
 import { type FrameFacts, isTlsAlert, NO_FACTS } from '../facts/frame-facts.ts'
 import { type Exchange, firstFrameOf, hasFailed, latencyOf, waitOf } from '../outcome.ts'
@@ -225,6 +226,7 @@ export class Traffic {
   readonly #byConnection: ReturnType<Table<Omit<Subjects['clients'], 'activity'>>['row']>[] = []
   readonly #byListener = new Map<Listener, { readonly sums: Sums; readonly lane: BrokerLane }>()
   readonly #lanes = new Map<string, BrokerLane>()
+  #malformedFrames = 0
 
   constructor(
     private readonly inspection: Inspection,
@@ -241,6 +243,7 @@ export class Traffic {
     const exchange = this.inspection.exchangeAt(first)
     const measured = this.#measure(exchange)
     const facts = exchange.facts()
+    for (const { isMalformed } of facts) if (isMalformed) this.#malformedFrames++
     const cluster = model.clusters.find(list.connections[list.connection(first)])
     this.#addTopics(measured, cluster, facts[0] ?? NO_FACTS, facts.at(-1) ?? NO_FACTS)
     if (this.scale) this.#intervals[intervalAt(this.scale, list.time(first))]!.add(measured)
@@ -271,6 +274,11 @@ export class Traffic {
         ),
       brokers: this.#brokers.report(),
     }
+  }
+
+  /** What the tables leave out. */
+  caveats(): CaveatCounts {
+    return { 'uncounted-frame': this.#malformedFrames }
   }
 
   timeline(): TrafficFigures[] {

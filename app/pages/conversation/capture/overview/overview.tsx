@@ -119,6 +119,7 @@ function Breakdown({ overview, state, onShow }: BreakdownProps) {
   const tab = tabs.find(({ id }) => id === chosen) ?? tabs[0]
   if (!tab) return null
   const table = tables.find(({ title }) => title === tab.id)
+  const hasNotes = overview.tableNotes.length > 0 && counted.some(({ id }) => id === tab.id)
   const renderRow = (row: LabelledRow): ReactNode => renderClient(overview, table!.rows.indexOf(row))
   return (
     <section>
@@ -148,6 +149,11 @@ function Breakdown({ overview, state, onShow }: BreakdownProps) {
         )}
         {tab.id === 'upgrade' && <UpgradeCheck clients={profiles} />}
       </div>
+      {hasNotes && (
+        <p className="overview-more">
+          <small>{overview.tableNotes.join(' ')}</small>
+        </p>
+      )}
     </section>
   )
 }
