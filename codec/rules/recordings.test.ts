@@ -69,7 +69,7 @@ it('says of no accepted request that brokers reject it', async () => {
   )
   const claims = new Set(pairKafkaFrames().flatMap(listFalseClaims))
   let count = 0
-  for (const file of someOf(files, ({ pathname }) => /franz-go-admin|sarama-versions/.test(pathname)))
+  for (const file of someOf(files, ({ pathname }) => /franz-go-admin|reserve-seats|sarama-versions/.test(pathname)))
     for (const exchange of await readExchanges(file)) {
       count++
       for (const claim of listFalseClaims(exchange)) claims.add(`${file.pathname.split('/').at(-1)!} ${claim}`)
@@ -78,6 +78,8 @@ it('says of no accepted request that brokers reject it', async () => {
   // These brokers were not Apache Kafka, which the verdict names with its release.
   expect([...claims].sort()).toEqual([
     expect.stringMatching(/^franz-go-admin.pcap.gz API 49 v1: quota-fraction /),
+    'reserve-seats.pcap API 12 v5: future-version header.apiVersion',
+    'reserve-seats.pcap API 9000 v1: unknown-api',
     expect.stringMatching(/^sarama-versions.pcap.gz API 0 v3: old-for-zstd /),
   ])
 })
