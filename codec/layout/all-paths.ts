@@ -1,7 +1,7 @@
 /**
  * The paths of all rows in one walk. `Layout.path` is slower for many rows, because it counts the siblings before each.
  */
-import { numberedAs, segmentOf } from './path.ts'
+import { isSkippedInPaths, numberedAs, segmentOf } from './path.ts'
 import type { Layout } from './layout.ts'
 
 /** The path of each row, in row order, as `Layout.path` gives it. */
@@ -21,11 +21,10 @@ export function* allPaths({ tape }: Layout): Iterable<string> {
     const kind = numberedAs(shape)
     const index = around?.counts.get(kind) ?? 0
     around?.counts.set(kind, index + 1)
-    // A known tagged field has the path of a plain field, without the entry around it.
     const before = shape.role === 'field' && typeof around?.inTag === 'string' ? around.inTag : (around?.path ?? '')
     const path = before + segmentOf(shape, () => index)
     yield path.startsWith('.') ? path.slice(1) : path
-    const inTag = shape.role === 'tag' ? before : null
+    const inTag = isSkippedInPaths(shape) ? before : null
     const end = tape.subtreeEnd(row)
     if (end > row + 1) open.push({ end, path, inTag, counts: new Map<string, number>() })
   }

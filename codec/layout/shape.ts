@@ -132,6 +132,11 @@ export interface NodeShape {
    * @internal
    */
   readonly within?: readonly ResolvedField[]
+  /**
+   * For the entry of a tagged field: whether its struct has the same tag before.
+   * @internal
+   */
+  readonly isRepeated?: boolean
   /** The nested format that the rows below this row show: `ConsumerProtocolSubscription v3`. */
   readonly carries?: string
   /**

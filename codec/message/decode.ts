@@ -9,6 +9,7 @@ import {
   type FieldPlan,
   type MessagePlan,
   type StructPlan,
+  REPEATED_TAG_SHAPE,
   TAG_ENTRY,
   TAG_COUNT,
   TAG_DATA,
@@ -282,8 +283,10 @@ export class Decoder extends Cursor {
       const tag = this.uvarint(TAG_NUMBER)
       const numberRow = tape.leaf(this.base + TAG_NUMBER, at, this.pos)
       this.checkMinimalVarint(numberRow, at)
-      if (seen?.has(tag)) this.note('duplicate-tag', numberRow, at, this.pos, 'each tag once', tag)
-      else if (tag < previous)
+      if (seen?.has(tag)) {
+        tape.reshape(entry, REPEATED_TAG_SHAPE)
+        this.note('duplicate-tag', numberRow, at, this.pos, 'each tag once', tag)
+      } else if (tag < previous)
         this.note('tags-out-of-order', numberRow, at, this.pos, `more than ${String(previous)}`, tag)
       if (tag > 0x7fffffff) this.note('large-tag', numberRow, at, this.pos, 0x7fffffff, tag)
       seen?.add(tag)

@@ -76,6 +76,8 @@ const COMMON: readonly NodeShape[] = [
   { name: 'undecoded', type: 'bytes', region: 'frame', role: 'undecoded', code: 'rawBytes', words: 'undecoded' },
 ]
 
+export const REPEATED_TAG_SHAPE: NodeShape = { ...COMMON[TAG_ENTRY]!, isRepeated: true }
+
 /** Other names for fields. The header needs them: its paths and labels differ from its schema. */
 export type Renaming = (field: ResolvedField) => { name: string; label: string } | undefined
 
