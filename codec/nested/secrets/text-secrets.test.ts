@@ -80,6 +80,8 @@ it.each(SECRET_ENDINGS)('a setting that ends in %s is a secret in a text, as it 
 it.each([
   'ConsumerRecord(topic = orders, key = k1, value = v)',
   '{"key":"k1","payload":"v"}',
+  '{"key":{"id":"k1"},"password":null,"credentials":{},"token":[]}',
+  '{"properties":{"password":{"type":"string"},"token":{"$ref":"#/token"},"secret":{"type":["string","null"]}}}',
   'record.key=k1 messageKey=k1',
   '--- PASS: TestProduce (0.01s) bypass=cache',
   'PWD=/home/till',

@@ -28,6 +28,13 @@ it.each([
   '{"passwords":["a1","thistle"],"size":4}',
   '{"passwords": [\n  "a]1",\n  "thistle"\n], "size": 4}',
   "passwords = ['a1', 'thistle']",
+  "passwords = ['a}1', 'thistle']",
+  '{"password":{"string":"thistle"},"size":4}',
+  '{"password":["thistle"]}',
+  '{"passwords":[{"old":{"n":1},"new":"thistle"}]}',
+  '{"password": {\n  "type": "plain",\n  "text": "thistle"\n}}',
+  JSON.stringify({ log: '{"password":{"string":"thistle"}}' }),
+  "INFO {'password': {'string': 'thistle'}}",
 ])('masks every part of the secret in %j', (text) => {
   expect(mask(text)).toMatch(/password/)
   expect(mask(text)).not.toContain('thistle')
@@ -37,5 +44,6 @@ it.each([
   ['password="abc" user=bob', 'password="***" user=bob'],
   ["args=['password=abc', 'user=bob']", "args=['password=***', 'user=bob']"],
   ['{"passwords":["a1"],"size":4}', '{"passwords":******,"size":4}'],
+  ['{"credentials":{"pin":1},"size":4}', '{"credentials":*********,"size":4}'],
   ['{"name":"api.key","value":123456}', '{"name":"api.key","value":******}'],
 ])('leaves what follows the secret in %s', (text, masked) => expect(mask(text)).toBe(masked))
