@@ -13,11 +13,11 @@ export const sumOf = <Item>(items: readonly Item[], measure: (item: Item) => num
 
 export const unique = <Item>(items: readonly Item[]): Item[] => [...new Set(items)]
 
-/** Made on first use, because loading its tables would delay the start of every command. */
 /** `a, b and c`. */
 export const joinWithAnd = (items: readonly string[]): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)!}`
 
+/** Made on first use, because loading its tables would delay the start of every command. */
 let collator: Intl.Collator | undefined
 
 /** Orders numbers in names by their value. */
