@@ -4,7 +4,7 @@ import { encodeFrame } from '#sources'
 import { someOf } from '../../codec/testdata/runs.ts'
 import { exchanges } from '../support/conversation.ts'
 import { linkedRequest } from '../support/link.ts'
-import { BROKEN, causes } from '../support/paste.ts'
+import { box, BROKEN, causes, verdict } from '../support/paste.ts'
 import { test } from '../support/shared-tab.ts'
 import { choose, openApi, row, type, unfold } from '../support/editor.ts'
 
@@ -24,12 +24,12 @@ function findCovered(): string[] {
   const isScrolledBehind = (control: Element, top: Element): boolean =>
     !control.closest('.is-selected') && bars.some((bar) => bar.contains(top) && !bar.contains(control))
   return [...controls].flatMap((control) => {
-    const box = control.getClientRects()[0]
-    if (!box) return []
+    const rect = control.getClientRects()[0]
+    if (!rect) return []
     // A point between two pixel rows would hit both a row at the edge of its tree and the bar below.
-    const y = Math.floor(box.y + box.height / 2)
+    const y = Math.floor(rect.y + rect.height / 2)
     for (const share of [0.2, 0.5, 0.8]) {
-      const stack = document.elementsFromPoint(box.x + box.width * share, y)
+      const stack = document.elementsFromPoint(rect.x + rect.width * share, y)
       // A control that is scrolled out of view is not in the stack.
       if (stack.includes(control) && !control.contains(stack[0]!) && !isScrolledBehind(control, stack[0]!))
         return `${control.ariaLabel ?? control.textContent} is under ${stack[0]!.outerHTML.slice(0, 80)}`
@@ -123,6 +123,19 @@ for (const [kind, topics] of [
     expect(above.y + above.height).toBe(y)
     expect((await next.boundingBox())!.y).toBe(y)
   })
+
+test('the sticky bar of a low window covers nothing that hangs from the pasted text', async ({ page }) => {
+  const request = '00000011 0012 0003 00000001 0001 61 00 0261 0231 00'
+  await page.setViewportSize({ width: 1280, height: 585 })
+  await page.goto('?paste')
+  await box(page).fill(`we sent ${request}`)
+  await expect(verdict(page)).toContainText('Well-formed')
+  await expect(page.getByRole('button', { name: 'Keep the text' })).toBeVisible()
+  await expectUncovered(page, 'words that are not stored')
+  await box(page).evaluate((area: HTMLTextAreaElement) => area.setSelectionRange(8, 8))
+  for (let i = 0; i < 13; i++) await box(page).press('Shift+ArrowRight')
+  await page.getByRole('button', { name: 'Decode only the selection' }).click({ trial: true })
+})
 
 test('a message covers no control', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-write'])
