@@ -16,6 +16,7 @@ import { followEdited, nameShown, readArrival } from '../../features/recent/open
 import { storedDocuments } from '../../features/recent/site-storage.ts'
 import { currentState } from './current-link.ts'
 import { createExchange, type EditorExchange, mapSides } from './exchange.ts'
+import { findLinkedField } from './linked-field.ts'
 import { describeExchange, hasOwnContent, markError } from './stored-exchange.ts'
 import {
   decodeLink,
@@ -162,17 +163,8 @@ function showSelection(exchange: EditorExchange, link: Link): void {
   if (link.side) exchange.store.setState({ shownSide: link.side })
   if (link.at === undefined) return
   const { id, store } = exchange[link.side ?? 'request']
-  // A tagged field that is not sent has no row, nor have the fields of a structure that is null.
-  let path = link.at
-  while (path !== '' && layoutWith(store.getState(), path).row(path) < 0) path = path.replace(/(^|[.[])[^.[]*$/, '')
-  const name = link.at.replace(/^.*\./, '')
-  // An element can be missing too, as after an undo.
-  const isElement = link.at.slice(path.length).includes('[')
-  const note =
-    path === link.at || path === ''
-      ? undefined
-      : `${name} is not in these bytes${isElement ? '' : ', because it is optional'}.`
-  selectionStore.getState().select(id, path === '' ? link.at : path, 'link', false, note)
+  const { path, note } = findLinkedField(link.at, (at) => layoutWith(store.getState(), at))
+  selectionStore.getState().select(id, path, 'link', false, note)
 }
 
 /** The query and fragment for the page. Large edits are included only if the storage does not have them. */
