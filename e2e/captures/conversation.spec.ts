@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib'
 import { expect } from '@playwright/test'
 import { someOf } from '../../codec/testdata/runs.ts'
 import { FrameList, readConversation } from '#sources'
+import { chooseFiles } from '../support/choose-files.ts'
 import {
   captureBytes,
   drop,
@@ -66,7 +67,7 @@ test('the filter applies as one types, and the URL has it and the selection', as
   await page.goto('about:blank')
   await page.goto(url)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Open kcat-group-sll.pcap to continue')
-  await page.getByLabel('The file of this link').setInputFiles({
+  await chooseFiles(page.getByLabel('The file of this link'), {
     ...{ name: 'kcat-group-sll.pcap', mimeType: '', buffer: captureBytes('kcat-group-sll.pcap') },
   })
   await expect(selected(page)).toContainText('Fetch')
@@ -140,9 +141,11 @@ test('compressed and empty files are accepted too, or the page says what is wron
     page.getByText(`trace.pcap.gz: The gzip data is truncated at byte ${gzipped.length - 500}.`),
   ).toBeVisible()
   await page.getByRole('button', { name: 'Close the file' }).click()
-  await page
-    .getByLabel('A file with bytes')
-    .setInputFiles({ name: 'nothing.pcap', mimeType: '', buffer: Buffer.alloc(0) })
+  await chooseFiles(page.getByLabel('A file with bytes'), {
+    name: 'nothing.pcap',
+    mimeType: '',
+    buffer: Buffer.alloc(0),
+  })
   await expect(page.getByText('nothing.pcap is empty.')).toBeVisible()
 })
 

@@ -1,5 +1,6 @@
 /** Stepping through a finding, and the history of a capture. */
 import { expect, type Page } from '@playwright/test'
+import { chooseFiles } from '../support/choose-files.ts'
 import { findings as violations } from '../support/axe.ts'
 import { selected } from '../support/conversation.ts'
 import { more } from '../support/editor.ts'
@@ -131,7 +132,7 @@ test('a finding of live traffic opens, and Back returns to it', async ({ page })
 
 test('the names given to topics survive a reload', async ({ page }) => {
   await page.goto('decode/')
-  await page.locator('input[type=file]').first().setInputFiles('codec/testdata/incidents/healthy-midstream.pcap.gz')
+  await chooseFiles(page.locator('input[type=file]').first(), 'codec/testdata/incidents/healthy-midstream.pcap.gz')
   await page.getByRole('button', { name: 'Name topics' }).click()
   await page.getByPlaceholder('Topic name').first().fill('kettles')
   await page.getByRole('button', { name: 'Apply' }).click()

@@ -2,6 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { someOf } from '../../codec/testdata/runs.ts'
 import { encodeBatch } from '#sources'
+import { chooseFiles } from '../support/choose-files.ts'
 import { drop, exchanges, showExchanges, startDrop } from '../support/conversation.ts'
 import { LiveTap } from '../support/live-tap.ts'
 import { COMPACT, items, paste, TWO_MISTAKES } from '../support/paste.ts'
@@ -32,7 +33,7 @@ async function openLog(page: Page, tab: string): Promise<void> {
 
 async function openCapture(page: Page, tab: string): Promise<void> {
   await page.goto('./?capture=avro.pcap')
-  await page.locator('input[type=file]').setInputFiles('codec/testdata/values/avro.pcap.gz')
+  await chooseFiles(page.locator('input[type=file]'), 'codec/testdata/values/avro.pcap.gz')
   await showTab(page, tab)
 }
 

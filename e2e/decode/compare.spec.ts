@@ -1,6 +1,7 @@
 /** Comparing two frames, two versions and two clients. */
 import { expect, type Page } from '@playwright/test'
 import { encodeFragment, encodeFrame, hexEncode, ordersMetadata } from '#sources'
+import { chooseFiles } from '../support/choose-files.ts'
 import { severeFindings } from '../support/axe.ts'
 import { test } from '../support/shared-tab.ts'
 import { more, openApi, type } from '../support/editor.ts'
@@ -78,8 +79,8 @@ test('a version names its releases, and is one click from the one before', async
 
 test('the clients of two captures are compared, and those of one are checked against a release', async ({ page }) => {
   await page.goto('compare/', { waitUntil: 'networkidle' })
-  await page.getByLabel('File for A').setInputFiles(`${CAPTURES}/kcat-0.9-0.10.pcap.gz`)
-  await page.getByLabel('File for B').setInputFiles(`${CAPTURES}/kcat-produce-codecs.pcap.gz`)
+  await chooseFiles(page.getByLabel('File for A'), `${CAPTURES}/kcat-0.9-0.10.pcap.gz`)
+  await chooseFiles(page.getByLabel('File for B'), `${CAPTURES}/kcat-produce-codecs.pcap.gz`)
   await expect(page.getByRole('row', { name: /^≠ Produce API/ })).toContainText(/v[12].*v\d+/)
   await expect(page.getByRole('row', { name: /acks/ })).toContainText('all')
   await page.goto('?capture=missing-records')

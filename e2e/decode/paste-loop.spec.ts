@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, type Page } from '@playwright/test'
 import { exampleFrame, getApi, hexEncode } from '#sources'
+import { chooseFiles } from '../support/choose-files.ts'
 import { severeFindings } from '../support/axe.ts'
 import { box, causes, expectBytes, fixButton, items, paste, pressPaste, reading, verdict } from '../support/paste.ts'
 import { test } from '../support/shared-tab.ts'
@@ -240,9 +241,11 @@ test('a table of records follows the selection, explains a missing prefix, and k
   )
   const selected = page.locator('.record-row[aria-selected=true]')
   await expect(selected).toContainText('schema missing')
-  await page
-    .locator('.paste-open input')
-    .setInputFiles({ name: '7.avsc', mimeType: 'text/plain', buffer: Buffer.from(schema) })
+  await chooseFiles(page.locator('.paste-open input'), {
+    name: '7.avsc',
+    mimeType: 'text/plain',
+    buffer: Buffer.from(schema),
+  })
   await expect(selected).toContainText('"who":"a"')
   await box(page).press(END_OF_TEXT)
   await page.keyboard.insertText('Offset:90\tk\t{"who":"plain"}')

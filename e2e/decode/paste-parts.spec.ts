@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test'
+import { chooseFiles } from '../support/choose-files.ts'
 import { box, diagnosis, expectBytes, openChange, paste, pastedGrid, reading, verdict } from '../support/paste.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
 import { more } from '../support/editor.ts'
@@ -117,7 +118,7 @@ test('a file is read, be it a dump or bytes as they are', async ({ page }) => {
   const frame = Buffer.from('000000120012000000000007000864656d6f2d617070', 'hex')
   for (const buffer of [frame, Buffer.from(frame.toString('hex'))]) {
     await page.goto('')
-    await page.getByLabel('A file with bytes').setInputFiles({ name: 'frame', mimeType: '', buffer })
+    await chooseFiles(page.getByLabel('A file with bytes'), { name: 'frame', mimeType: '', buffer })
     await expect(reading(page)).toHaveText('22 bytes, from hex')
     await expect(page.getByRole('grid', { name: /ApiVersions/ })).toBeVisible()
   }
@@ -131,7 +132,7 @@ test('binary data that is too large for the box is read as well', async ({ page 
   size.writeInt32BE(rest.length)
   await page.goto('')
   const buffer = Buffer.concat([size, rest])
-  await page.getByLabel('A file with bytes').setInputFiles({ name: 'large.bin', mimeType: '', buffer })
+  await chooseFiles(page.getByLabel('A file with bytes'), { name: 'large.bin', mimeType: '', buffer })
   await expect(page.getByPlaceholder('large.bin: binary data, 1,280,098 bytes')).toBeVisible()
   await expect(reading(page)).toHaveText('1,280,098 bytes')
   await expect(page.getByRole('grid', { name: /Metadata/ })).toBeVisible()

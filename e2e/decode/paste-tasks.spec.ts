@@ -1,5 +1,6 @@
 /** Tasks on the decode page with one more ordinary step: a look at a byte, an undo, a link, or Back. */
 import { expect, type Page } from '@playwright/test'
+import { chooseFiles } from '../support/choose-files.ts'
 import { exchanges, showExchanges } from '../support/conversation.ts'
 import {
   box,
@@ -119,9 +120,11 @@ test('button and keys undo pastes and the edits of all frames in their order', a
 test('a file and Update text are undone outside the box too', async ({ page }) => {
   const literal = `b'${BROKEN.replace(/../g, '\\x$&')}'`
   await paste(page, literal)
-  await page
-    .locator('.paste-open input')
-    .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from(HELLO) })
+  await chooseFiles(page.locator('.paste-open input'), {
+    name: 'a.txt',
+    mimeType: 'text/plain',
+    buffer: Buffer.from(HELLO),
+  })
   await expectBytes(grid(page), HELLO)
   await button(page, 'Undo').click()
   await fixButton(page).click()
@@ -138,9 +141,11 @@ test('a file and Update text are undone outside the box too', async ({ page }) =
 test('a file that is opened over an edited paste leaves it stored', async ({ page }) => {
   await paste(page, BROKEN)
   await fixButton(page).click()
-  await page
-    .locator('.paste-open input')
-    .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from(HELLO) })
+  await chooseFiles(page.locator('.paste-open input'), {
+    name: 'a.txt',
+    mimeType: 'text/plain',
+    buffer: Buffer.from(HELLO),
+  })
   await expectBytes(grid(page), HELLO)
   await expectStored(page, [/^Pasted bytes/, /^Pasted bytes/])
   await page.goto('')

@@ -1,6 +1,7 @@
 /** Records and their schemas: from a capture to a field's bytes, an edit, a link, and a value alone. */
 import { readFile } from 'node:fs/promises'
 import { expect, type Page } from '@playwright/test'
+import { chooseFiles } from '../support/choose-files.ts'
 import { test } from '../support/shared-tab.ts'
 import { dropSchema } from '../support/built-frame.ts'
 import { more } from '../support/editor.ts'
@@ -13,15 +14,16 @@ const tree = (page: Page) => page.getByRole('tree').first()
 
 test('decodes a capture with added schemas, edits a field, and shares it', async ({ page, browser }) => {
   await page.goto('./?capture=avro.pcap&tab=records')
-  await page.locator('input[type=file]').setInputFiles(`${FOLDER}/avro.pcap.gz`)
+  await chooseFiles(page.locator('input[type=file]'), `${FOLDER}/avro.pcap.gz`)
   await expect(table(page)).toContainText('id 12, schema missing')
   await page.getByRole('button', { name: 'Schemas' }).click()
   await page.getByLabel('Schema text').fill('{"type": "record",\n"name": "A", "fields": 1}')
   await page.getByRole('button', { name: 'Add pasted schema' }).click()
   await expect(page.getByRole('dialog')).toContainText('line 2: "fields" must be an array')
-  await page
-    .getByLabel('Schema files')
-    .setInputFiles(['order-v1.avsc', 'money.proto'].map((name) => `${FOLDER}/schemas/${name}`))
+  await chooseFiles(
+    page.getByLabel('Schema files'),
+    ['order-v1.avsc', 'money.proto'].map((name) => `${FOLDER}/schemas/${name}`),
+  )
   await page.getByLabel('Schema id 12').selectOption('order-v1.avsc')
   await page.keyboard.press('Escape')
   await page

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { type Browser, expect, type Page } from '@playwright/test'
+import { chooseFiles } from '../support/choose-files.ts'
 import { expectHex, expectValue, hex, more, openApi, showSide, showView, tree, type } from '../support/editor.ts'
 import { box, causes, paste, pressPaste, verdict } from '../support/paste.ts'
 import { freshTest as test } from '../support/shared-tab.ts'
@@ -30,7 +31,7 @@ const widenGeneration = (page: Page) => editSchema(page, /("GenerationId", "type
 
 async function addFiles(page: Page, files: string[]): Promise<void> {
   await page.goto('')
-  await page.locator('input[type=file]').first().setInputFiles(files)
+  await chooseFiles(page.locator('input[type=file]').first(), files)
   await expect(page.getByRole('dialog')).toContainText('Requests and responses')
 }
 
@@ -319,7 +320,7 @@ test('refuses each bad file with its cause, and uses the others', async ({ page 
 
 test('reads an open capture again when its schemas are added', async ({ page }) => {
   await page.goto('')
-  await page.locator('input[type=file]').first().setInputFiles(`${FOLDER}/reserve-seats.pcap`)
+  await chooseFiles(page.locator('input[type=file]').first(), `${FOLDER}/reserve-seats.pcap`)
   await page.getByRole('tab', { name: /^Frames|^Exchanges/ }).click()
   await expect(page.getByRole('main')).toContainText('API 9000')
   const files = NEW_API.map((path) => ({ name: basename(path), text: readFileSync(path, 'utf8') }))

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { expect, type Page } from '@playwright/test'
 import { runWith, encodeFrame, encodeRecords, hexEncode, utf8Encode, pinVersion } from '#sources'
+import { chooseFiles } from '../support/choose-files.ts'
 import { findings } from '../support/axe.ts'
 import { grid, hex, openApi, row } from '../support/editor.ts'
 import { freePort } from '../support/free-port.ts'
@@ -335,9 +336,11 @@ test('bytes that are too large for a link are offered as a file, and an embed sa
   const topics = Array.from({ length: 40 }, () => ({ name: 't'.repeat(30_000) }))
   const frame = encodeFrame({ side: 'request', apiKey: 3, version: 1, header, body: { topics } })
   await page.goto('')
-  await page
-    .getByLabel('A file with bytes')
-    .setInputFiles({ name: 'frame.bin', mimeType: '', buffer: Buffer.from(frame) })
+  await chooseFiles(page.getByLabel('A file with bytes'), {
+    name: 'frame.bin',
+    mimeType: '',
+    buffer: Buffer.from(frame),
+  })
   await expect(page.getByRole('heading', { level: 1, name: /(request|response) v\d/ })).toBeVisible()
   const check = async (): Promise<void> => {
     await share(page)

@@ -1,6 +1,7 @@
 /** A field for a secret can be typed in to its end, and is masked when it is left. */
 import { readFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
+import { chooseFiles } from '../support/choose-files.ts'
 import { test } from '../support/shared-tab.ts'
 import { grid, openApi, row, showSide, type } from '../support/editor.ts'
 
@@ -64,7 +65,7 @@ test('masked bytes do not leave the page in a link, also in that of the other si
 
 test('Save masks a password unless secrets are included', async ({ page }) => {
   await page.goto('')
-  await page.getByLabel('A file with bytes').setInputFiles('codec/testdata/captures/secrets/sasl-plain.pcap')
+  await chooseFiles(page.getByLabel('A file with bytes'), 'codec/testdata/captures/secrets/sasl-plain.pcap')
   for (const isIncluded of [false, true]) {
     await page.getByRole('button', { name: /^Save/ }).click()
     if (isIncluded) await page.getByText('Include secrets').click()

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Locator } from '@playwright/test'
 import { BATCH_PARTS, EXERCISES, sentBytes, STAGES, bytesToText } from '#sources'
+import { chooseFiles } from '../support/choose-files.ts'
 import { severeFindings } from '../support/axe.ts'
 import { expectValue, grid, openApi, rowMenu, unfold } from '../support/editor.ts'
 import { test } from '../support/shared-tab.ts'
@@ -196,7 +197,7 @@ test('each stage of the broker track gives hints in steps, and its answer surviv
   await page.reload()
   await expect(box).toHaveValue(bytesToText(STAGES.at(-1)!.solution, 'base64'))
   await expect(page.getByRole('img', { name: 'solved' })).toHaveCount(STAGES.length)
-  await page.getByLabel('A file with the response').setInputFiles({
+  await chooseFiles(page.getByLabel('A file with the response'), {
     name: 'response.bin',
     mimeType: 'application/octet-stream',
     buffer: Buffer.from(STAGES.at(-1)!.solution),

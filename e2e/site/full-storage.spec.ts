@@ -1,6 +1,7 @@
 /** What gives way when the browser's storage is full or time passes, and what a file of the same name inherits. */
 import { expect, type Page } from '@playwright/test'
 import { encodeRecords } from '#sources'
+import { chooseFiles } from '../support/choose-files.ts'
 import { startDrop } from '../support/conversation.ts'
 import { openApi, type } from '../support/editor.ts'
 import { box, BROKEN, fixButton, paste, REPAIRED } from '../support/paste.ts'
@@ -19,7 +20,7 @@ async function openSegment(page: Page, size: number): Promise<void> {
   await page.goto('')
   await page.goto('decode/')
   await expect(box(page)).toBeFocused()
-  await page.locator('.paste-foot input').setInputFiles(await createSegment(size))
+  await chooseFiles(page.locator('.paste-foot input'), await createSegment(size))
   await expect(page.getByRole('button', { name: 'Close the file' })).toBeVisible()
 }
 

@@ -1,6 +1,7 @@
 /** What was pasted outlives going to another page, pasting something else, and loading the page again. */
 import { expect, type Page } from '@playwright/test'
 import { encodeFrame, incidentBytes } from '#sources'
+import { chooseFiles } from '../support/choose-files.ts'
 import { startDrop } from '../support/conversation.ts'
 import { expectStored } from '../support/stored-documents.ts'
 import { box, BROKEN, expectBytes, items, REPAIRED, paste, pastedGrid, pressPaste } from '../support/paste.ts'
@@ -71,7 +72,7 @@ test('a file that is too large for a text is there again after a reload', async 
     body: { topics: [] },
   })
   await page.goto('')
-  await page.getByLabel('A file with bytes').setInputFiles({
+  await chooseFiles(page.getByLabel('A file with bytes'), {
     name: 'frames.bin',
     mimeType: 'application/octet-stream',
     buffer: Buffer.concat(Array<Uint8Array>(40).fill(frame)),
@@ -176,9 +177,10 @@ test('a paste over an edited one leaves that among the recent documents, and Und
 test('of text files, only the frames are stored', async ({ page }) => {
   await page.goto('decode/')
   const buffer = Buffer.from(`KAFKA_PW=thistle\n${METADATA}\n`)
-  await page
-    .locator('.paste-foot input')
-    .setInputFiles(['a.txt', 'b.txt'].map((name) => ({ name, mimeType: 'text/plain', buffer })))
+  await chooseFiles(
+    page.locator('.paste-foot input'),
+    ['a.txt', 'b.txt'].map((name) => ({ name, mimeType: 'text/plain', buffer })),
+  )
   await expect(page.getByText('Recent documents has only the bytes.')).toBeVisible()
   await expectStored(page, [/^a\.txt(?!.*thistle).*636c69656e74/s])
   await page.getByRole('button', { name: 'Keep the text' }).click()
