@@ -100,7 +100,12 @@ function writeEntryOnChange(paste: Paste, visit: Visit): () => void {
     replaceEntry(visit, { ...nameShown(page), view: views.get(paste) })
   }
   const schedule = (): void => {
+    const before = views.get(paste)
     if (paste.state.status === 'read') views.set(paste, readView(paste))
+    const now = views.get(paste)
+    const showsOtherItem = now?.selected !== before?.selected || now?.selectedError !== before?.selectedError
+    // A reload gets the entry as it was before the page was left.
+    if (showsOtherItem) write()
     clearTimeout(timer)
     timer = setTimeout(write, ENTRY_DELAY_MS)
   }
