@@ -104,7 +104,7 @@ async function check(args: Arguments, io: Io): Promise<number> {
   // The report tells what the conversation would warn of.
   const conversation =
     file && new TappedConversation({ keep: MAX_SAVED_BYTES, showSecrets: false, note: () => undefined })
-  const recorded = conversation && recordCapture(conversation.buffer, file, io)
+  const recorded = conversation && recordCapture(conversation.buffer, file, 'response', io)
   const runId = crypto.randomUUID().slice(0, 8)
   if (allowsWrites)
     io.note(

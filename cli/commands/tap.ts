@@ -104,8 +104,8 @@ async function tap(args: Arguments, io: Io): Promise<number> {
       { buffer, tap: { address: forwarding.address, brokers, keep, topicNames } },
       supply.routes,
     )
-    // Last, because it empties the file: a tap that cannot start leaves it as it was.
-    if (name !== undefined) recorded = recordCapture(buffer, await io.create(name), io)
+    // Last, so that a tap that cannot start creates no file.
+    if (name !== undefined) recorded = recordCapture(buffer, await io.create(name), 'frame', io)
     void example?.play(forwarding.address, ending.signal).then(
       () => io.note('The example has ended. The page keeps its frames; Ctrl+C stops the tap.'),
       () => undefined,

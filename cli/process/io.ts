@@ -65,7 +65,7 @@ export interface Io {
   readonly note: (text: string) => void
   /** Writes a line to standard error that the next one replaces; undefined if standard error is not a terminal. */
   readonly status?: (text: string) => void
-  /** Creates or truncates a file. Rejects with UsageError. */
+  /** Opens or creates a file. What it had stays until the first write. Rejects with UsageError. */
   readonly create: (name: string) => Promise<OutputFile>
   /** Resolves when the user ends the command with Ctrl+C, or the system does. */
   readonly stopped: () => Promise<void>
@@ -84,6 +84,8 @@ export interface Io {
 }
 
 export interface OutputFile {
+  /** Whether the first write will delete something. A pipe or a device has nothing to lose. */
+  readonly hasContent?: boolean
   readonly write: (bytes: Uint8Array) => Promise<void>
   readonly close: () => Promise<void>
 }
@@ -164,14 +166,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
     },
     note: (text) => void stderr.write(`${text}\n`),
     ...(stderr.isTTY && { status: (text: string) => void stderr.write(`\r${text}\u001b[K`) }),
-    create: async (name) => {
-      try {
-        const file = await openFile(name, 'w')
-        return { write: (bytes) => file.writeFile(bytes), close: () => file.close() }
-      } catch (error) {
-        throw new UsageError(`${name} cannot be written: ${describeFileError(error as NodeJS.ErrnoException)}`)
-      }
-    },
+    create: openOutput,
     // Only once: a second Ctrl+C ends the process at once.
     stopped: () =>
       new Promise((resolve) => {
@@ -190,6 +185,23 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
     site: join(import.meta.dirname, '../site'),
     outIsTerminal: stdout.isTTY,
     env,
+  }
+}
+
+/** The file is written in place, so that it keeps its mode, owner and links. */
+async function openOutput(name: string): Promise<OutputFile> {
+  const file = await openFile(name, constants.O_WRONLY | constants.O_CREAT).catch((error: unknown) => {
+    throw new UsageError(`${name} cannot be written: ${describeFileError(error as NodeJS.ErrnoException)}`)
+  })
+  const stats = await file.stat()
+  let emptied: Promise<void> | undefined
+  return {
+    hasContent: stats.isFile() && stats.size > 0,
+    write: async (bytes) => {
+      if (stats.isFile()) await (emptied ??= file.truncate())
+      await file.writeFile(bytes)
+    },
+    close: () => file.close(),
   }
 }
 

@@ -65,13 +65,37 @@ export const describeLostFrames = (count: number): string =>
     ? '1 frame is missing here: the output could not keep up with the traffic.'
     : `${String(count)} frames are missing here: the output could not keep up with the traffic.`
 
-/** Writes the buffer into a file, until it ends. A full disk ends only the file. True if the file has it all. */
-export async function recordCapture(buffer: FrameBuffer, file: OutputFile, io: Io): Promise<boolean> {
+/** Resolves to false if the buffer ends without such a frame. */
+async function waitForFrame(buffer: FrameBuffer, awaited: AwaitedFrame): Promise<boolean> {
+  const { list } = buffer
+  let next = 0
+  while (true) {
+    for (; next < list.length; next++) if (awaited === 'frame' || list.isResponse(next)) return true
+    if (buffer.isEnded) return false
+    await buffer.waitForMore()
+  }
+}
+
+/** What is worth more than an earlier capture. The requests of `check` are its own, so they are not. */
+type AwaitedFrame = 'frame' | 'response'
+
+/**
+ * Writes the buffer into a file, until it ends. A file with content is replaced only once the awaited frame has come. A
+ * full disk ends only the file. False if the file lacks frames that it should have.
+ */
+export async function recordCapture(
+  buffer: FrameBuffer,
+  file: OutputFile,
+  awaited: AwaitedFrame,
+  io: Io,
+): Promise<boolean> {
   let lost = 0
   const onLost = (count: number): void => void (lost += count)
   try {
     try {
-      for await (const bytes of captureStream(buffer, { onLost })) await file.write(bytes)
+      if (file.hasContent === true && !(await waitForFrame(buffer, awaited)))
+        io.note(`No ${awaited} came, so the existing file was not replaced.`)
+      else for await (const bytes of captureStream(buffer, { onLost })) await file.write(bytes)
     } finally {
       await file.close()
     }
