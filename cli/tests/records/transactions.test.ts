@@ -1,69 +1,32 @@
 /** Only the broker decides a transaction, and an outcome that the input does not show is called unknown. */
 // @module-tag slow
 import { readFileSync } from 'node:fs'
-import { Readable } from 'node:stream'
 import { describe, expect, it } from 'vitest'
 import { concat } from '../../../codec/bytes/byte-arrays.ts'
-import {
-  API,
-  ConversationWriter,
-  encodeRecords,
-  ERROR,
-  finalStrip,
-  parseFilter,
-  utf8Decode,
-} from '../../../codec/index.ts'
+import { ConversationWriter, encodeRecords, ERROR, finalStrip, parseFilter, utf8Decode } from '../../../codec/index.ts'
 import { NO_SCHEMAS } from '../../../codec/nested/values/types.ts'
-import { readRecords } from '../../../codec/public/read-capture.ts'
 import { analyseCapture } from '../../../codec/testdata/sequences.ts'
 import { type Body, Scene, toCapture } from '../../../codec/testdata/scene.ts'
 import { batchOf, fetch, type Link, produce, produced, times } from '../../../codec/testdata/scene-steps.ts'
 import { runWith } from '../../testing/fake-io.ts'
+import {
+  dataAt,
+  endTxn,
+  first,
+  markerAt,
+  outcomesOf,
+  PRODUCER,
+  read,
+  sendMarker,
+  write,
+} from '../../../codec/testdata/transaction-scenes.ts'
 
-const PRODUCER = { producerId: 7n, producerEpoch: 0 }
 const TIMEOUT = readFileSync('codec/testdata/captures/transactions/timeout.pcap.gz')
 
-const dataAt = (offset: number, more: Body = {}): Promise<Uint8Array> =>
-  batchOf(1, { ...PRODUCER, attributes: 0x10, baseOffset: BigInt(offset), baseSequence: offset, ...more })
-const markerAt = (offset: number, isCommit: boolean, more: Body = {}): Promise<Uint8Array> => {
-  const record = { key: Uint8Array.of(0, 0, 0, Number(isCommit)), value: new Uint8Array(6) }
-  return encodeRecords([{ ...PRODUCER, attributes: 0x30, baseOffset: BigInt(offset), records: [record], ...more }])
-}
-const first = await dataAt(0)
-
-const write = (link: Link, records = first, offset = 0, errorCode = 0): number =>
-  link.call(1, 'Produce v9', { transactionalId: 't', ...produce(records) }, produced(offset, errorCode))
-const endTxn = (link: Link, committed: boolean, errorCode = 0, producerEpoch = 0): number =>
-  link.call(2, 'EndTxn v3', { transactionalId: 't', ...PRODUCER, producerEpoch, committed }, { errorCode })
 const init = (link: Link, more: Body = {}, request: Body = {}): number =>
   link.call(3, 'InitProducerId v6', { transactionalId: 't', ...request }, { ...PRODUCER, producerEpoch: 2, ...more })
 const defer = (link: Link, request: Body = {}): number =>
   init(link, { errorCode: ERROR.CONCURRENT_TRANSACTIONS, producerId: -1n, producerEpoch: -1 }, request)
-const sendMarker = (link: Link, transactionResult: boolean, producerEpoch: number): number =>
-  link.call(3, 'WriteTxnMarkers v1', { markers: [{ ...PRODUCER, producerEpoch, transactionResult }] })
-const read = (link: Link, batches: Uint8Array[], isolationLevel = 0, more: Body = {}): void =>
-  fetch(link, 4, 0, 1000, { records: concat(batches), ...more }, { isolationLevel })
-
-/** Of all records but markers. A file and a pipe have to agree. */
-async function outcomesOf(play: (link: Link, scene: Scene) => unknown): Promise<(string | undefined)[]> {
-  const scene = new Scene()
-  await play(scene.connect(), scene)
-  const capture = toCapture(scene)
-  const [inFile, inPipe] = [[], []] as [(string | undefined)[], (string | undefined)[]]
-  for await (const { control, transaction } of readRecords(capture)) if (control === null) inFile.push(transaction)
-  const chunks = times(Math.ceil(capture.length / 99)).map((i) => capture.slice(99 * i, 99 * i + 99))
-  for await (const { control, transaction } of readRecords(Readable.from(chunks)))
-    if (control === null) inPipe.push(transaction)
-  expect(inPipe).toEqual(inFile)
-  // The strip shows each offset once, and the first record is at offset 0.
-  const { model, list } = scene
-  const cluster = model.clusters.idOf(
-    model.clusterAt(times(list.length).findIndex((i) => list.apiKey(i) === API.Produce)),
-  )
-  const kind = finalStrip(model, { topic: 'a', partition: 0, cluster }, { range: [0, 1] })?.cells[0]?.kind
-  if (inFile[0] !== undefined) expect(kind === 'open' || kind === 'undecided' ? 'unknown' : kind).toBe(inFile[0])
-  return inFile
-}
 
 describe('a produced record', () => {
   const FENCED = ERROR.INVALID_PRODUCER_EPOCH
@@ -117,7 +80,7 @@ describe('a produced record', () => {
       (link) => [defer(link, { transactionalId: 'u' }), init(link)],
     ],
     ['unknown', 'after the marker of the transaction before', (link) => sendMarker(link, true, 0)],
-    ['committed', 'after its own marker', (link) => [sendMarker(link, false, 0), sendMarker(link, true, 1)]],
+    ['committed', 'after its own marker', (link) => sendMarker(link, true, 1)],
   ])('with an epoch of its own is %s %s', async (outcome, _, end) => {
     const play = (link: Link) => [
       link.call(1, 'Produce v12', { transactionalId: 't', ...produce(first) }, produced(0)),

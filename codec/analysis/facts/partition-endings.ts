@@ -6,6 +6,7 @@ import type { Long } from '../../bytes/numbers.ts'
 import { addToLong } from '../../records/walk-records.ts'
 import { OffsetRanges } from './offset-ranges.ts'
 import type { Decision, ProducerEndings, Sending } from './producer-endings.ts'
+import { SentMarkers } from './sent-markers.ts'
 
 interface Marker {
   readonly offset: Long
@@ -32,12 +33,14 @@ export class ProducerInPartition {
     aborted: new OffsetRanges(true),
     committed: new OffsetRanges(true),
   }
+  readonly sentMarkers = new SentMarkers()
   #markers: Marker[] = []
   #runs: SentRun[] = []
 
   get isEmpty(): boolean {
     const { aborted, committed } = this.listed
-    return this.#markers.length + this.#runs.length === 0 && aborted.isEmpty && committed.isEmpty
+    const hasNoList = aborted.isEmpty && committed.isEmpty
+    return this.#markers.length + this.#runs.length === 0 && hasNoList && this.sentMarkers.isEmpty
   }
 
   addMarker(marker: Omit<Marker, 'since'>): void {
@@ -69,7 +72,14 @@ export class ProducerInPartition {
     return run?.epoch === epoch && run.first <= sequence && run.isUnique ? run : undefined
   }
 
+  /** Whether the producer began to send again between two frames, of which the first is an attempt to end a transaction. */
+  hasSentBetween(from: FrameIndex, to: FrameIndex): boolean {
+    const runs = this.#runs
+    return (runs[bisect(0, runs.length, (i) => runs[i]!.frame < from)]?.frame ?? Infinity) < to
+  }
+
   dropBefore(first: FrameIndex): void {
+    this.sentMarkers.dropBefore(first)
     this.#markers = this.#markers.filter(({ frame }) => frame >= first)
     this.#runs = this.#runs.filter(({ frame }) => frame >= first)
     for (const ranges of Object.values(this.listed)) ranges.dropBefore(first)

@@ -1,10 +1,18 @@
-/** What a producer's coordinator says of its transactions: by accepting a request, or by sending a marker. */
+/** What requests say of a producer's transactions: those that its coordinator accepts, and WriteTxnMarkers. */
 import { bisect } from '../../bytes/bisect.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
 import type { FrameIndex, Micros } from '../../conversation/units.ts'
 import type { Connection } from '../../net/byte-stream.ts'
 import { type BlindSpots, mayHideEnd } from './blind-spots.ts'
+import type { SentAbort } from './sent-markers.ts'
 
 export type Decision = 'committed' | 'aborted'
+
+/** A decision, and the frame of the attempt that led to it. */
+export interface Ending {
+  readonly decision: Decision
+  readonly frame: FrameIndex
+}
 
 interface Attempt {
   readonly frame: FrameIndex
@@ -55,9 +63,21 @@ export interface Sending {
   readonly hasOwnEpoch: boolean
 }
 
+const FIRST_PRODUCE_WITH_OWN_EPOCH = 12
+
+/** `request` is a Produce request. */
+export const toSending = (list: FrameList | undefined, request: FrameIndex, epoch: number): Sending => ({
+  frame: request,
+  time: list?.time(request) ?? 0,
+  epoch,
+  hasOwnEpoch: (list?.version(request) ?? 0) >= FIRST_PRODUCE_WITH_OWN_EPOCH,
+})
+
 export class ProducerEndings {
   /** In the order of their frames. */
   #attempts: EndAttempt[] = []
+  /** The EndTxn requests among them. */
+  #requests: EndRequest[] = []
 
   get isEmpty(): boolean {
     return this.#attempts.length === 0
@@ -66,38 +86,61 @@ export class ProducerEndings {
   /** Returns the attempt of that frame, which an earlier pass can have added. */
   add<Kind extends EndAttempt>(attempt: Kind): Kind {
     const at = this.#find(attempt.frame)
-    if (this.#attempts[at]?.frame !== attempt.frame) this.#attempts.splice(at, 0, attempt)
-    return this.#attempts[at] as Kind
+    if (this.#attempts[at]?.frame === attempt.frame) return this.#attempts[at] as Kind
+    this.#attempts.splice(at, 0, attempt)
+    if (attempt.kind === 'end') this.#requests.splice(findFrame(this.#requests, attempt.frame), 0, attempt)
+    return attempt
   }
 
   /** Whether, by the frame `last`, there was an attempt to end a batch's transaction or a later one, and none is pending. */
   hasResponse(sending: Sending, last: FrameIndex): boolean {
-    const latest = this.#attempts[this.#find(last + 1) - 1]
-    return (
-      latest !== undefined && latest.frame >= sending.frame && !isEarlier(latest, sending) && isResolved(latest, last)
-    )
+    for (let at = this.#find(last + 1) - 1; at >= 0 && this.#attempts[at]!.frame >= sending.frame; at--) {
+      const latest = this.#attempts[at]!
+      // With the producer's own epoch, it can be an admin's, which leaves the transaction open.
+      if (isAbortMarker(latest) && latest.epoch === sending.epoch) continue
+      return !isEarlier(latest, sending) && isResolved(latest, last)
+    }
+    return false
   }
 
   hasAttempt(from: FrameIndex, to: FrameIndex): boolean {
     return (this.#attempts[this.#find(from)]?.frame ?? Infinity) < to
   }
 
-  /** Undefined unless, by the frame `last`, the broker has decided the transaction in which a batch was sent. */
-  decide(sending: Sending, last: FrameIndex): Decision | undefined {
+  /** Whether a frame that has not been added comes after a request to commit, with no other EndTxn in between. */
+  followsCommit(frame: FrameIndex): boolean {
+    const isAdded = this.#attempts[this.#find(frame)]?.frame === frame
+    return !isAdded && this.#requests[findFrame(this.#requests, frame) - 1]?.wanted === 'committed'
+  }
+
+  /**
+   * Undefined unless, by the frame `last`, the broker has decided the transaction in which a batch was sent. Of the aborts
+   * in WriteTxnMarkers, only `abort` counts, which names the batch's partition.
+   */
+  decide(sending: Sending, last: FrameIndex, abort: SentAbort | undefined): Ending | undefined {
     const attempts = this.#attempts
     let hasAskedToCommit = false
     /** What the requests without a response wanted. The broker may have accepted any of them. */
     const unanswered: Decision[] = []
+    /** The latest abort that did not count. */
+    let passed: SentMarker | undefined
     for (let at = this.#find(sending.frame); at < attempts.length && attempts[at]!.frame <= last; at++) {
       const attempt = attempts[at]!
-      if (isEarlier(attempt, sending)) continue
+      const { frame } = attempt
+      const isOwnAbort = frame === abort?.frame && !abort.isDoubtful
+      if (!isOwnAbort && isEarlier(attempt, sending)) continue
       if (attempt.kind === 'marker') {
-        if (endsBatch(attempt, sending)) return attempt.decision
         if (attempt.epoch > sending.epoch + 1) return undefined
+        if (!endsBatch(attempt, sending)) continue
+        if (isOwnAbort) return this.#contradicts(abort, sending, last) ? undefined : { decision: 'aborted', frame }
+        if (attempt.decision === 'aborted') passed = attempt
+        // A coordinator that has sent an abort commits only a later transaction.
+        else return passed && isSameSender(passed, attempt) ? undefined : { decision: 'committed', frame }
         continue
       }
       // A commit can have succeeded despite its error.
-      if (attempt.kind === 'init') return !hasAskedToCommit && provesAbort(attempt, sending) ? 'aborted' : undefined
+      if (attempt.kind === 'init')
+        return !hasAskedToCommit && provesAbort(attempt, sending) ? { decision: 'aborted', frame } : undefined
       // It ends a later transaction.
       if (attempt.epoch > sending.epoch) return undefined
       const { wanted } = attempt
@@ -105,21 +148,47 @@ export class ProducerEndings {
         if (!unanswered.includes(wanted)) unanswered.push(wanted)
       } else if (attempt.isAccepted) {
         const isCertain = unanswered.every((one) => one === wanted) && !mayFollowUnseen(attempt, sending.time)
-        return attempt.namesTransaction || isCertain ? wanted : undefined
+        return attempt.namesTransaction || isCertain ? { decision: wanted, frame } : undefined
       }
       hasAskedToCommit ||= wanted === 'committed'
     }
     return undefined
   }
 
+  /** The first EndTxn after a batch that the coordinator has not refused by the frame `last`. */
+  #findEndRequest(sending: Sending, last: FrameIndex): EndRequest | undefined {
+    const requests = this.#requests
+    for (let at = findFrame(requests, sending.frame); at < requests.length && requests[at]!.frame <= last; at++) {
+      const request = requests[at]!
+      if (request.epoch > sending.epoch) return undefined
+      if (request.epoch === sending.epoch && (request.isAccepted || !isResolved(request, last))) return request
+    }
+    return undefined
+  }
+
   dropBefore(first: FrameIndex): void {
     this.#attempts = this.#attempts.slice(this.#find(first))
+    this.#requests = this.#requests.slice(findFrame(this.#requests, first))
+  }
+
+  /** A coordinator that has raised the epoch to abort will refuse a commit that has no response yet. */
+  #contradicts(abort: SentAbort, sending: Sending, last: FrameIndex): boolean {
+    const request = this.#findEndRequest(sending, last)
+    return request?.wanted === 'committed' && (isResolved(request, last) || abort.epoch === sending.epoch)
   }
 
   #find(frame: FrameIndex): number {
-    return bisect(0, this.#attempts.length, (i) => this.#attempts[i]!.frame < frame)
+    return findFrame(this.#attempts, frame)
   }
 }
+
+const findFrame = (attempts: readonly Attempt[], frame: FrameIndex): number =>
+  bisect(0, attempts.length, (i) => attempts[i]!.frame < frame)
+
+const isAbortMarker = (attempt: EndAttempt): boolean => attempt.kind === 'marker' && attempt.decision === 'aborted'
+
+const isSameSender = (one: SentMarker, other: SentMarker): boolean =>
+  one.connection?.clientId === other.connection?.clientId
 
 const isResolved = ({ responseFrame }: EndAttempt, last: FrameIndex): boolean =>
   responseFrame !== undefined && responseFrame <= last
@@ -130,10 +199,11 @@ function isEarlier({ kind, epoch }: EndAttempt, sending: Sending): boolean {
   return hasRaisedEpoch ? epoch <= sending.epoch : epoch < sending.epoch
 }
 
+/** For a marker that is not earlier than the batch, and has its epoch or the next. */
 function endsBatch(marker: SentMarker, { epoch, hasOwnEpoch, time }: Sending): boolean {
-  if (hasOwnEpoch) return marker.epoch === epoch + 1
+  if (hasOwnEpoch) return true
   // The coordinator raises the epoch when it aborts on its own.
-  const fitsEpoch = marker.epoch === epoch || (marker.epoch === epoch + 1 && marker.decision === 'aborted')
+  const fitsEpoch = marker.epoch === epoch || marker.decision === 'aborted'
   return fitsEpoch && !marker.isInPart && !mayFollowUnseen(marker, time)
 }
 

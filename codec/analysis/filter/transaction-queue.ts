@@ -16,6 +16,8 @@ interface Held<Item> {
 }
 
 export class TransactionQueue<Item> {
+  /** If the input will be read ahead, also an outcome that is known waits for that: an admin's abort can contradict it. */
+  awaitsLookAhead = false
   readonly #held: Held<Item>[] = []
   #bytes = 0
   #waitedMs = 0
@@ -58,13 +60,14 @@ export class TransactionQueue<Item> {
 
   #mustWait(held: Held<Item>): boolean {
     const state = this.reader.findUndecided(held.frames)
-    if (state === undefined) return false
+    if (state === undefined)
+      return this.awaitsLookAhead && this.reader.hasSentTransactions && this.#bytes < MAX_HELD_BYTES
     // After a refused commit, only a marker can decide, and a producer's traffic has none.
-    const isBrief = state === 'unproven' || !this.awaitsOpen
+    const isBrief = state !== 'open' || !this.awaitsOpen
     const since = this.awaitsOpen ? Math.max(held.since, this.#news.since) : held.since
     const hasWaitedEnough = isBrief && isOverdue(since, this.#waitedMs)
     if (this.#bytes < MAX_HELD_BYTES && !hasWaitedEnough) return true
-    this.notes.addFault('unawaited-transaction')
+    if (state !== 'abort-sent') this.notes.addFault('unawaited-transaction')
     return false
   }
 }

@@ -5,8 +5,8 @@
 import type { Long } from '../../bytes/numbers.ts'
 import { bisect } from '../../bytes/bisect.ts'
 import { API } from '../../catalog/api-keys.ts'
-import { toSending } from '../facts/transaction-endings.ts'
-import type { TransactionalBatch, TransactionJudge } from '../facts/transaction-judge.ts'
+import { toSending } from '../facts/producer-endings.ts'
+import { decisionIn, type TransactionalBatch, type TransactionJudge } from '../facts/transaction-judge.ts'
 import { BATCH_KINDS, COLUMN, COLUMNS, MAX_BLOCK_ROWS } from '../model/batch-index.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Partition } from '../model/partitions.ts'
@@ -23,7 +23,7 @@ export type RunKind = (typeof RUN_KINDS)[number]
 
 const CODES = Object.fromEntries(RUN_KINDS.map((kind, code) => [kind, code])) as Readonly<Record<RunKind, number>>
 const CODE_OF_BATCH = BATCH_KINDS.map((kind) => (kind === 'transactional' ? CODES.open : CODES[kind]))
-const CODE_OF_STATE = { ...CODES, hidden: CODES.undecided, unproven: CODES.undecided }
+const CODE_OF_STATE = { ...CODES, 'abort-sent': CODES.aborted, hidden: CODES.undecided, unproven: CODES.undecided }
 
 interface LogBounds {
   /** The offsets to cover even without batches; undefined if unknown. */
@@ -107,7 +107,7 @@ export class LogRuns {
     const kind = RUN_KINDS[this.kinds[run]!]
     if (kind !== 'committed' && kind !== 'aborted') return -1
     const batch = this.#batchOf(run)
-    return bisect(0, Math.min(last, this.#model.list.length), (frame) => this.#judge(batch, frame) !== kind)
+    return bisect(0, Math.min(last, this.#model.list.length), (frame) => decisionIn(this.#judge(batch, frame)) !== kind)
   }
 
   #batchOf(run: number): TransactionalBatch {

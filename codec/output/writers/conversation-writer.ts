@@ -178,6 +178,14 @@ export class ConversationWriter {
     return this.#undecided && ((frame) => this.#records!.reader.learn(frame))
   }
 
+  /**
+   * Promises a look-ahead as soon as the writer `isWaiting`.
+   * @internal
+   */
+  expectLookAhead(): void {
+    if (this.#undecided) this.#undecided.awaitsLookAhead = this.#options.waitsForNames === true
+  }
+
   /** Writes what has waited for names, and never waits again. */
   resume(): void {
     const held = this.#held ?? []

@@ -90,6 +90,7 @@ export class RecordListing {
 
   #dependsOnLaterFrames(exchanges: readonly RecordExchange[]): boolean {
     const { reader } = this
-    return reader.topics.unnamed.size > 0 || exchanges.some(({ frames }) => reader.findUndecided(frames) !== undefined)
+    if (reader.topics.unnamed.size > 0 || reader.hasSentTransactions) return true
+    return exchanges.some(({ frames }) => reader.findUndecided(frames) !== undefined)
   }
 }

@@ -15,6 +15,7 @@ export class WriterLookAhead {
     this.#writer = writer
     this.#topics = topicIndexOf(list)
     this.#lookAhead = lookAhead
+    if (lookAhead) writer.expectLookAhead()
   }
 
   /** Call it before the first frame. A connection can close long after its last frame, whose JSON line says so. */
