@@ -58,6 +58,7 @@ ${columns([
   ['key=k1, offset>=10', 'a record as its row prints it; also value=, partition= and !='],
   ['key:k1, value:PAID', 'part of a decoded key or value'],
   ['aborted, committed, tombstone', 'a record with this mark; also is:aborted and so on'],
+  ['EndTxn aborted, EndTxn commit', 'a request to abort or to commit; committed: a commit that the broker accepted'],
   ['is:marker, is:open', 'a commit or abort marker; a record of a transaction that has not ended'],
   ['log:orders-0', 'the files or records of this partition'],
   ['header:trace=ab', 'a record header with this name, and part of its value; also header:trace'],

@@ -46,8 +46,9 @@ it.each([1, 3, 500])('tells %i aborted transactions from as many committed ones'
   ] as const) {
     reader.filter(filter)
     await expectRows(Array<string>(count).fill(row))
+    const { out } = await runWith(['frames', `--filter=${filter}`], lines.join('\n'))
+    expect(out.match(/EndTxn/g)).toHaveLength(count)
   }
-  expect((await runWith(['frames', '--filter', 'abort'], lines.join('\n'))).out).toBe('')
 })
 
 it('still finds an OffsetCommit by its name, and searches no label', async () => {

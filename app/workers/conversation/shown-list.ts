@@ -123,7 +123,7 @@ export class ShownList {
 
   /** Shows only exchanges that match. */
   setFilter(text: string): void {
-    this.filter = { ...parseFilterWith(text, { findsEndings: true, isLog: this.#analysis.log.isLog }), text }
+    this.filter = { ...parseFilterWith(text, { isLog: this.#analysis.log.isLog }), text }
     this.#matches?.run.stop()
     this.#matches = this.filter.terms.length === 0 ? undefined : this.#findMatches()
   }

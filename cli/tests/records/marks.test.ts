@@ -6,6 +6,7 @@ import { encodeRecords, utf8Encode } from '../../../codec/index.ts'
 import { listRecordings } from '../../../codec/testdata/recordings.ts'
 import { Scene, toCapture } from '../../../codec/testdata/scene.ts'
 import { fetch, onTopic, times } from '../../../codec/testdata/scene-steps.ts'
+import { readExchanges } from '../../../codec/public/read-capture.ts'
 import { runWith } from '../../testing/fake-io.ts'
 import { lawCases } from '../../../codec/testdata/runs.ts'
 
@@ -40,6 +41,21 @@ it('selects the exchanges that have such a record, in a file and in a pipe', asy
     expect(places).toHaveLength(8)
     expect(places).toEqual(expect.arrayContaining([...withRecords]))
   }
+})
+
+it.each([
+  ['EndTxn commit', 'Committed=true'],
+  ['EndTxn abort', 'Committed=false'],
+  ['EndTxn aborted', 'Committed=false'],
+  ['EndTxn is:aborted', 'Committed=false'],
+  ['EndTxn Committed', 'Committed=true -error'],
+  ['EndTxn -committed', 'EndTxn (error || Committed=false)'],
+])('selects the same exchanges by %s as by %s, in the CLI and the library', async (filter, byField) => {
+  const input = readFileSync('public/captures/stories/transaction.pcap.gz')
+  const expected = await linesOf(input, 'frames', '--filter', byField)
+  expect(expected).not.toEqual([])
+  expect(await linesOf(input, 'frames', '--filter', filter)).toEqual(expected)
+  expect(await Array.fromAsync(readExchanges(input, { filter }))).toHaveLength(expected.length)
 })
 
 it.each(['aborted', 'committed', 'tombstone'])(

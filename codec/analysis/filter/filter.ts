@@ -38,8 +38,6 @@ export interface Filter {
 }
 
 interface FilterOptions {
-  /** Whether `commit`, `abort` and their marks also find an EndTxn. */
-  readonly findsEndings?: boolean
   /** Whether the input is a broker's files, so that an error suggests no terms for traffic. */
   readonly isLog?: boolean
 }
@@ -145,13 +143,12 @@ class Parser {
     const term = word(text)
     if (typeof term === 'string') return term
     this.hasBareWord ||= term.word !== undefined
-    return [this.options.findsEndings === true ? orEnding(text, term) : term]
+    return [orEnding(text, term)]
   }
 
   #mark(name: string): FilterTerm[] {
     this.usesTransactions ||= Object.hasOwn(TRANSACTION_MARKS, name)
-    const term = RECORD_STATES[name]!()
-    return [this.options.findsEndings === true ? orEnding(name, term) : term]
+    return [orEnding(name, RECORD_STATES[name]!())]
   }
 
   #comparison(name: string, operator: Operator, start: number): FilterTerm[] | string {
