@@ -8,10 +8,12 @@ import { LOG_OVERHEAD } from '../records/value.ts'
 import type { NestedFormat } from './nested-format.ts'
 import { note, undecodedShape } from './row-helpers.ts'
 
-function addOtherBytes(tape: Tape, start: number, end: number, region: Region): void {
-  if (start === end) return
+/** `earlier` is the number of such rows before it. Each needs a name of its own, because a path identifies a row. */
+function addOtherBytes(tape: Tape, start: number, end: number, region: Region, earlier: number): void {
   note(tape, 'not-recognised', start, end, 'a batch', end - start, 'info')
-  tape.leaf(tape.use([{ ...undecodedShape(region), words: 'undecoded.other' }]), start, end)
+  const shape = undecodedShape(region)
+  const name = earlier === 0 ? shape.name : `${shape.name}[${earlier}]`
+  tape.leaf(tape.use([{ ...shape, name, words: 'undecoded.other' }]), start, end)
 }
 
 export const BATCHES_WITHIN: NestedFormat = {
@@ -23,9 +25,9 @@ export const BATCHES_WITHIN: NestedFormat = {
   read: (tape, start, end, region) => {
     const { bytes } = tape
     tape.extraSteps += end - start
-    for (let at = start; at < end;) {
+    for (let at = start, others = 0; at < end;) {
       const batch = findValidBatch(bytes, at, end)
-      addOtherBytes(tape, at, batch, region)
+      if (at < batch) addOtherBytes(tape, at, batch, region, others++)
       if (batch === end) break
       at = batch + LOG_OVERHEAD + int32At(bytes, batch + 8)
       readRecordSet(tape, batch, at)

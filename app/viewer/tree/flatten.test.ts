@@ -211,3 +211,12 @@ it('lists decompressed records under their compressed rows, or beside them, and 
     expect(new Set(entries(flat).map((entry) => flat.key(entry))).size).toBe(flat.length)
   }
 })
+
+it('gives each stretch of bytes around batches a key of its own', async () => {
+  const batch = await encodeRecords([{ records: [{ key: null, value: Uint8Array.of(1) }] }])
+  const layout = decodeAs(Uint8Array.of(1, ...batch, 2, ...batch, 3), { format: 'reading:batches-within' })
+  const flat = flattenLayout(layout, COMPACT)
+  expect(new Set(entries(flat).map((entry) => flat.key(entry))).size).toBe(flat.length)
+  const paths = ['undecoded', 'undecoded[1]', 'undecoded[2]']
+  expect(paths.map((path) => layout.bytes[layout.start(layout.row(path))])).toEqual([1, 2, 3])
+})
