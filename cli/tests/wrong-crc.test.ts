@@ -120,3 +120,30 @@ it('gives the status 1 with --fail-on warning, for a recording of Kafka', async 
   const recording = readFileSync('codec/testdata/captures/findings/wrong-crc.pcap.gz')
   expect((await runWith(['summary', '--fail-on', 'warning'], recording)).status).toBe(1)
 })
+
+describe('in log segments', () => {
+  const segmentOf = async (...areWrong: boolean[]) =>
+    Buffer.concat(
+      await Promise.all(areWrong.map((isWrong, i) => batchOf(isWrong ? DAMAGES[1]![1] : undefined, BigInt(40 + i)))),
+    )
+  async function messagesOf(files: Record<string, Buffer>): Promise<string[]> {
+    const chunks = async function* (path = '') {
+      yield await Promise.resolve(files[path]!)
+    }
+    const { out } = await runWith(['summary', '-f', 'json', ...Object.keys(files)], '', { chunks })
+    return (JSON.parse(out) as Summary).findings.flatMap(({ code, message }) => (code === 'wrong-crc' ? message : []))
+  }
+  const [ONE, OTHER] = ['orders-0/00000000000000000040.log', 'orders-1/00000000000000000040.log']
+
+  it('names the file and the offset of the first batch, and counts the others', async () => {
+    expect(
+      await messagesOf({ [ONE]: await segmentOf(false, true, true, true), [OTHER]: await segmentOf(false) }),
+    ).toEqual([expect.stringContaining(`at offset 41 in ${ONE} has a wrong CRC. So have 2 later batches there.`)])
+  })
+
+  it('is one finding for several files, which says so', async () => {
+    expect(await messagesOf({ [ONE]: await segmentOf(true), [OTHER]: await segmentOf(false, true) })).toEqual([
+      expect.stringMatching(/^2 batches in several files have a wrong CRC\. For example.* at offset 40 in orders-0/),
+    ])
+  })
+})

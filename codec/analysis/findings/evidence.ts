@@ -90,6 +90,16 @@ export function resolveEvidence(list: FrameList, claims: Claims): EvidenceStep[]
     .slice(0, MAX_STEPS)
 }
 
+/** One step with the proofs of several, under the title of the last. */
+export function joinSteps(steps: readonly EvidenceStep[], text: string): EvidenceStep {
+  const byFrame = Map.groupBy(
+    steps.flatMap(({ frames }) => frames),
+    ({ frame }) => frame,
+  )
+  const frames = [...byFrame].map(([frame, all]) => ({ frame, paths: [...new Set(all.flatMap(({ paths }) => paths))] }))
+  return { title: steps.at(-1)!.title, text, frames, events: steps.flatMap(({ events }) => events) }
+}
+
 /** The times of a step's proofs. */
 export const timesOfStep = (list: FrameList, { frames, events }: EvidenceStep): number[] => [
   ...frames.map(({ frame }) => list.time(frame)),

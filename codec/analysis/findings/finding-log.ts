@@ -3,7 +3,7 @@ import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { Sight } from '../model/sight.ts'
 import { type FindingCode, hasCode } from './codes.ts'
-import { inOrderOfTime, MAX_STEPS } from './evidence.ts'
+import { inOrderOfTime, joinSteps, MAX_STEPS } from './evidence.ts'
 import {
   type Finding,
   type FindingDraft,
@@ -190,7 +190,10 @@ function escalate(cause: Candidate, { severity, outcome, what, advice, evidence 
   if (isDamage({ outcome }) && outcome !== cause.outcome) {
     cause.what += ` ${what}`
     cause.advice = `${cause.advice} ${advice}`.trim()
-    cause.evidence = [...cause.evidence.slice(0, MAX_STEPS - 1), { ...evidence.at(-1)!, text: what }]
+    // The sentence also says what the records were before, which the effect's first step proves.
+    const hasRoom = evidence.length > 1 && cause.evidence.length + 2 <= MAX_STEPS
+    const added = hasRoom ? [evidence[0]!, { ...evidence.at(-1)!, text: what }] : [joinSteps(evidence, what)]
+    cause.evidence = [...cause.evidence.slice(0, MAX_STEPS - added.length), ...added]
   } else if (cause.severity === 'info' && cause.evidence.length < MAX_STEPS)
     cause.evidence = [...cause.evidence, evidence[0]!]
   Object.assign(cause, { severity, outcome, advice: cause.advice || (cause.seriousAdvice ?? '') })

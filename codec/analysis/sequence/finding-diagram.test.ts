@@ -92,3 +92,12 @@ it('draws a refused connection, labels a proof by its field, and opens a fold in
   const { row } = folded.rows.find(({ steps }) => steps.includes(3))!
   expect(rowText(row, folded.lanes)).toBe('Broker 2 to order-api: Metadata response orders-2, LeaderId 1')
 })
+
+it('draws the acknowledgement of records that an outage has lost', async () => {
+  const { read, analysis } = await analyseCapture(incidentBytes('log-truncated'))
+  const { code, evidence } = analysis.inspection.findings.report()[0]!
+  const { lanes, rows } = await drawFinding(read, analysis, evidence, [])
+  const proofs = rows.flatMap(({ row, steps }) => (steps.length > 0 ? rowText(row, lanes) : []))
+  expect(code).toBe('broker-down')
+  expect(proofs.join('\n')).toMatch(/Acks 1[^]*BaseOffset 21[^]*Connection refused[^]*BaseOffset 14/)
+})

@@ -1,5 +1,6 @@
 /** Batches whose CRC is wrong. One wrong encoder is one finding, also where a broker refuses or serves its batches. */
-import { int32At } from '../../../bytes/numbers.ts'
+import { int32At, longAt } from '../../../bytes/numbers.ts'
+import { formatCount } from '../../../bytes/quantities.ts'
 import { ERROR } from '../../../catalog/api-keys.ts'
 import { setBounded } from '../../../conversation/bounded-collections.ts'
 import type { FrameList } from '../../../conversation/frame-list.ts'
@@ -30,6 +31,9 @@ interface Mistake {
   refusal?: { readonly frame: number; readonly path: string | undefined }
 }
 
+const describeLater = (count: number): string =>
+  count === 0 ? '' : ` So ${count === 1 ? 'has' : 'have'} ${formatCount(count, 'later batch', 'later batches')} there.`
+
 function draft(
   { list, notes, listenerOf }: RuleContext,
   frame: SeenFrame,
@@ -44,8 +48,13 @@ function draft(
   const batchOf = topic === undefined ? 'batch' : `batch of ${topic}`
   const [isSent, isStored] = [index === frame.request, list.kind(index) !== 'message']
   const describe = (): [deed: string, advice: string] => {
+    const [file] = session.connection.names
+    const inFile = file === '' || file === '-' ? '' : ` in ${file}`
     if (isStored)
-      return [`A ${batchOf} has a wrong CRC.`, 'Replace the file with a copy from another replica, if there is one.']
+      return [
+        `The ${batchOf} at offset ${longAt(batch, 0)}${inFile} has a wrong CRC.`,
+        'Replace the file with a copy from another replica, if there is one.',
+      ]
     if (isSent) return [`${session.client} sent a ${batchOf} with a wrong CRC.`, 'Correct or upgrade the producer.']
     return [
       `${session.client} got a ${batchOf} with a wrong CRC from ${listenerOf(session)}.`,
@@ -55,11 +64,11 @@ function draft(
   const [deed, advice] = describe()
   return {
     path,
-    judge: () => ({
+    judge: (frames) => ({
       severity: 'warning',
       outcome: 'failed',
       ...(isStored && topic !== undefined && { subject: { kind: 'topic', name: topic } }),
-      what: `${deed} ${cause}${mistake.refusal ? ' The broker refused it with CORRUPT_MESSAGE.' : ''}`,
+      what: `${deed}${isStored ? describeLater(frames.length - 1) : ''} ${cause}${mistake.refusal ? ' The broker refused it with CORRUPT_MESSAGE.' : ''}`,
       advice,
       evidence: [
         step('A CRC is wrong', deed, inFrame(index, path)),
@@ -70,9 +79,16 @@ function draft(
             inFrame(mistake.refusal.frame, mistake.refusal.path),
           ),
       ],
-      ...(isSent && {
-        alike: { ...allClients('sent batches with a wrong CRC', applicationOf(session.party)), kind: cause },
+      ...(isStored && {
+        alike: {
+          kind: cause,
+          sentence: ({ count }) => `${formatCount(count, 'batch', 'batches')} in several files have a wrong CRC.`,
+        },
       }),
+      ...(isSent &&
+        !isStored && {
+          alike: { ...allClients('sent batches with a wrong CRC', applicationOf(session.party)), kind: cause },
+        }),
       explains: (other, self) => {
         if (other.client !== self.client || !overlaps(other, self)) return false
         if (!isSent) return hasCode(other, 'read-again', 'consumer-stalled', 'consumer-lag', 'busy-polling')
@@ -95,7 +111,8 @@ export const wrongCrc: FindingRule = (context) => {
       const { batch } = corrupt
       const crc = int32At(batch, crcOffsetOf(batch))
       const isSent = index === request
-      const sender = isSent ? `client ${session.client}` : `broker ${session.broker}`
+      const party = isSent ? `client ${session.client}` : `broker ${session.broker}`
+      const sender = context.list.kind(index) === 'message' ? party : `file ${session.connection.index}`
       const key = (isSent ? undefined : byCrc.get(crc)?.key) ?? `${sender} ${explainCrc(batch)}`
       const mistake = mistakes.get(key) ?? { key }
       setBounded(mistakes, key, mistake)
