@@ -55,18 +55,25 @@ export interface MenuSubject {
 interface MenuContentProps extends MenuLabels {
   readonly groups: readonly MenuGroup[]
   readonly subject?: MenuSubject | undefined
+  /** Is mounted only while the menu is open. It stands last, so that no item moves if it comes late. Give it the class `menu-footer`. */
+  readonly footer?: ReactNode
   /** The edge of the button that the menu lines up with. */
   readonly align?: 'start' | 'end'
 }
 
 /** The menu with its button, initially open. It replaces the plain button once its code has loaded. */
-export function MenuContent({ groups, subject, align = 'end', ...labels }: MenuContentProps) {
+export function MenuContent({ groups, subject, footer, align = 'end', ...labels }: MenuContentProps) {
   const button = useRef<HTMLButtonElement>(null)
   return (
     // Not modal: the modal kind writes a style element, which the page's security policy refuses.
     <Dropdown.Root defaultOpen modal={false} onOpenChange={subject?.onReset}>
       <Dropdown.Trigger ref={button} {...menuButtonProps(labels)} />
-      <Popup groups={groups} align={align} returnFocus={() => button.current?.focus({ preventScroll: true })}>
+      <Popup
+        groups={groups}
+        footer={footer}
+        align={align}
+        returnFocus={() => button.current?.focus({ preventScroll: true })}
+      >
         {subject && (
           <Dropdown.RadioGroup
             className="menu-subject"
@@ -118,10 +125,11 @@ interface PopupProps {
   readonly returnFocus: () => void
   /** Called when it has closed, in place of `returnFocus`. */
   readonly onClosed?: () => void
+  readonly footer?: ReactNode
   readonly children?: ReactNode
 }
 
-function Popup({ groups, align, returnFocus, onClosed, children }: PopupProps) {
+function Popup({ groups, align, returnFocus, onClosed, footer, children }: PopupProps) {
   const pending = useRef<() => void>(undefined)
   const select = ({ movesFocus = false, onSelect }: MenuItem): void => {
     if (movesFocus) pending.current = onSelect
@@ -161,6 +169,7 @@ function Popup({ groups, align, returnFocus, onClosed, children }: PopupProps) {
         <WhileOpen onRemove={onRemove} />
         {children}
         <Groups groups={groups} select={select} />
+        {footer}
       </Dropdown.Content>
     </Dropdown.Portal>
   )

@@ -25,8 +25,16 @@ test('an operator decrypts captures, and no key is stored', async ({ page }) => 
   await page.getByRole('tab', { name: 'Records' }).click()
   await expect(page.getByRole('tab', { name: 'Records' })).toContainText('12')
 
+  await showExchanges(page)
+  await expect(page).toHaveURL(/exchange=\d+/)
+  const url = page.url()
   await page.reload()
   await expect(page.getByText('No key for 8 TLS connections')).toBeVisible()
+  // The exchange of the URL waits for the keys.
+  await expect(page).toHaveURL(url)
+  await drop('java-broker.keylog')
+  await expect(frame(page, 'Request')).toContainText('orders')
+  await expect(page).toHaveURL(url)
   await page.goto('')
   await expect(page.getByRole('link', { name: /java\.pcap/ })).toBeVisible()
   await expect(page.getByRole('link', { name: /injected/ })).toHaveCount(0)

@@ -11,6 +11,7 @@ import { schemaStore } from '../../document/schema-store.ts'
 import { sayRetractably, warn } from '../../ui/messages.ts'
 import type { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
 import type { TapEndpoint } from '../../workers/conversation/live-loader.ts'
+import type { OverviewRun } from '../../workers/conversation/overview-run.ts'
 import type { ReaderHost } from '../../workers/conversation/reader-host.ts'
 import type { BatchTransaction } from '../../workers/conversation/read-exchange.ts'
 import type { RecordList, RecordRef } from '../../workers/conversation/record-list.ts'
@@ -77,8 +78,8 @@ export class Conversation {
     this.#stopKeyLogs = keyLogStore.subscribe((now) => {
       const { state, ...shown } = this.store.getState()
       const mayNeedKeys = !state || state.phase === 'reading' || Boolean(state.withoutKey)
-      // Decrypted frames change all indexes, so nothing stays selected.
-      if (now.keyLogs !== keyLogs && mayNeedKeys) this.open(files, { ...shown, selected: null })
+      // Decrypted frames change all indexes, so a selection is dropped. A link or a reload has waited for the keys.
+      if (now.keyLogs !== keyLogs && mayNeedKeys) this.open(files, { ...shown, selected: shown.linked })
     })
   }
 
@@ -115,7 +116,9 @@ export class Conversation {
     const { store } = this
     this.#hasSelected = true
     this.#retractWarning?.()
-    store.setState({ selected, record, ...(wanted && { wanted }) })
+    const { linked, step } = store.getState()
+    const isLinked = step?.frame === linked && step.exchange === selected
+    store.setState({ selected, record, linked: isLinked ? linked : null, ...(wanted && { wanted }) })
     const now = await this.#call((reader) => reader.read(selected)).catch((error: unknown) => {
       if (store.getState().selected === selected)
         this.#retractWarning = sayRetractably(`The selected bytes cannot be read: ${messageOf(error)}`, warn)
@@ -179,7 +182,7 @@ export class Conversation {
   }
 
   deselect(): void {
-    this.store.setState({ selected: null, record: null, exchange: null })
+    this.store.setState({ selected: null, linked: null, record: null, exchange: null })
   }
 
   showTab(tab: CaptureTab): void {
@@ -214,7 +217,7 @@ export class Conversation {
     const view = this.store.getState()
     const [first] = view.files
     if (first) rememberTopicNames(first, topicNames)
-    if (first) return this.open(view.files, view)
+    if (first) return this.open(view.files, { ...view, selected: view.selected ?? view.linked })
     this.store.setState({ topicNames })
     this.#send((reader) => reader.nameTopics(topicNames))
   }
@@ -294,6 +297,10 @@ export class Conversation {
     return this.#call((reader) => reader.export(...options))
   }
 
+  spanFindings(): Promise<ReturnType<OverviewRun['spanFindings']>> {
+    return this.#call((reader) => (reader.overview as unknown as Remote<OverviewRun>).spanFindings())
+  }
+
   offsetStrip(...query: Parameters<ConversationReader['offsetStrip']>): Promise<OffsetStrip | undefined> {
     return this.#call((reader) => reader.offsetStrip(...query))
   }
@@ -327,7 +334,7 @@ export class Conversation {
     if (this.#isOpen) this.close()
     this.#isOpen = true
     this.#hasSelected = false
-    this.store.setState({ ...NO_CONVERSATION, ...what })
+    this.store.setState({ ...NO_CONVERSATION, ...what, linked: first })
     this.prepare().onUpdate = (update) => {
       if ('warning' in update) return warn(update.warning)
       this.store.setState(update)

@@ -52,6 +52,8 @@ export interface OpenConversation {
   readonly map: Uint8Array
   /** The frame that the selected exchange begins with. */
   readonly selected: number | null
+  /** The frame that the URL has named, until the user selects another. It can be listed only later, or once a key log is added. */
+  readonly linked: number | null
   /** The record of the table by which it was selected. */
   readonly record: RecordRef | null
   /** The selected exchange, or the previous one while that is being read. */
@@ -73,6 +75,7 @@ export const NO_CONVERSATION: OpenConversation = {
   rows: [],
   map: new Uint8Array(0),
   selected: null,
+  linked: null,
   record: null,
   exchange: null,
   chosenSide: null,

@@ -14,11 +14,12 @@ import {
   storedKind,
   textInBytes,
 } from '../../../codec/index.ts'
-import { say, showProgress, warn } from '../../ui/messages.ts'
+import { say, showProgress } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { decompressFileInWorker } from '../../workers/run-job.ts'
 import { Stopped } from '../../workers/worker-client.ts'
 import { captureConversation, keyLogStore } from '../conversation/conversation-store.ts'
+import { warnOfFiles } from '../conversation/file-warnings.ts'
 import { openFiles } from '../conversation/open-files.ts'
 import { acceptSchemaFiles } from '../schemas/accept-schema-files.ts'
 import { CHANGED_FILE, createStandIn, isInFolder, isReadError, isStandIn } from '../../workers/unreadable-file.ts'
@@ -65,8 +66,9 @@ export async function acceptFiles(from: readonly File[], box: FileTarget, open =
       await openOrPaste(rest, open, box)
     else if (rest.length > 0) say(`Added the schemas, and skipped ${formatQuantity(rest.length, 'other file')}`)
   } catch (error) {
-    if (isReadError(error)) warn(`${from[0]!.name}: ${CHANGED_FILE}.`)
-    else if (error instanceof InputError || error instanceof DOMException) warn(`${from[0]!.name}: ${error.message}`)
+    if (isReadError(error)) warnOfFiles(`${from[0]!.name}: ${CHANGED_FILE}.`)
+    else if (error instanceof InputError || error instanceof DOMException)
+      warnOfFiles(`${from[0]!.name}: ${error.message}`)
     else if (!(error instanceof Stopped)) throw error
   }
 }
@@ -76,8 +78,9 @@ async function acceptKeyLog(file: File): Promise<boolean> {
   const head = await readHead(file)
   const text = textInBytes(head) ?? ''
   if (captureForm(head) || storedKind(file.name) || !isKeyLog(text)) return false
-  if (!KEY_LOG_LINE.test(text)) warn(`${file.name} has no secrets yet. Add it again after the client has connected.`)
-  else if (file.size > MAX_FILE_BYTES) warn(`${file.name} is larger than 64 MiB, the limit for a key log.`)
+  if (!KEY_LOG_LINE.test(text))
+    warnOfFiles(`${file.name} has no secrets yet. Add it again after the client has connected.`)
+  else if (file.size > MAX_FILE_BYTES) warnOfFiles(`${file.name} is larger than 64 MiB, the limit for a key log.`)
   else {
     // Copy the log: a running client appends to it, and browsers refuse to read a file that has changed.
     const copy = new File([await file.arrayBuffer()], file.name)
@@ -90,18 +93,19 @@ async function acceptKeyLog(file: File): Promise<boolean> {
 async function openOrPaste(files: readonly File[], open: typeof openFiles, box: FileTarget): Promise<void> {
   const [file] = files
   if (!file) return
-  if (files.every(({ size }) => size === 0)) warn(`${file.name} is empty.`)
+  if (files.every(({ size }) => size === 0)) warnOfFiles(`${file.name} is empty.`)
   else if (files.length > 1 || isStandIn(file) || (await isConversation(file))) {
     viewStore.getState().openDialog(null)
     // The reader reports a file that cannot be read.
     const text = await readHead(file).then(textInBytes, () => undefined)
     open(files, TOOL_OUTPUT.test(text ?? '') ? 'records' : undefined)
-  } else if (file.size > MAX_FILE_BYTES) warn(`${file.name} is larger than 64 MiB, the limit for this kind of file.`)
+  } else if (file.size > MAX_FILE_BYTES)
+    warnOfFiles(`${file.name} is larger than 64 MiB, the limit for this kind of file.`)
   else box.accept(await readForBox(file, box.maxAsText))
 }
 
 async function readForBox(file: File, maxAsText: number): Promise<string | File> {
-  const { text, chunks } = await openContent(readWhole(file), (note) => warn(`${file.name}: ${note}`))
+  const { text, chunks } = await openContent(readWhole(file), (note) => warnOfFiles(`${file.name}: ${note}`))
   if (!text) return file.size <= maxAsText ? hexText(await readAllBytes(chunks)) : file
   let all = ''
   for await (const part of text) all += part
@@ -136,7 +140,7 @@ async function decompress(file: File): Promise<File | undefined> {
   const controller = new AbortController()
   const { update, close } = showProgress(`Decompressing ${file.name}`, () => controller.abort())
   const { content, problem } = await decompressFileInWorker(file, controller.signal, update).finally(close)
-  if (problem !== undefined) warn(`${file.name}: ${problem}`)
+  if (problem !== undefined) warnOfFiles(`${file.name}: ${problem}`)
   if (!content || (content.size === 0 && problem !== undefined)) return undefined
   return new File([content], decompressedName(file.name))
 }

@@ -2,6 +2,7 @@
 import { looksLikeSchema } from '../../../codec/index.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
+import { retractFileWarnings } from '../conversation/file-warnings.ts'
 import type { openFiles } from '../conversation/open-files.ts'
 
 /** Binary data up to this size is put into the box as hex, where it can be edited. */
@@ -16,6 +17,7 @@ export async function acceptInput(
   paste: (input: string | File) => void,
   open?: typeof openFiles,
 ): Promise<void> {
+  retractFileWarnings()
   const accept = (input: string | File): void => paste(typeof input === 'string' ? withLineFeeds(input) : input)
   if (typeof from !== 'string') {
     const { acceptFiles } = await loadCode(() => import('./accept-files.ts'), 'The file reader')

@@ -3,8 +3,8 @@ import { pageCommands } from '../../routing/page-commands.ts'
 import { loadCode, tryToLoad } from '../../ui/load-code.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { onPagePaste } from '../../ui/page-paste.ts'
-import { warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
+import { warnOfFiles } from '../conversation/file-warnings.ts'
 import { acceptInput } from './accept-input.ts'
 import { listFolders } from './dropped-folders.ts'
 
@@ -59,8 +59,8 @@ export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => 
     if (files.length === 0) void acceptAndShow(text)
     else
       void listDroppedFiles(event.dataTransfer!).then(
-        (all) => all && (all.length > 0 ? acceptAndShow(all) : warn(`${files[0]!.name} is empty.`)),
-        () => warn(`${files[0]!.name} cannot be read. Check its permissions, and drop it again.`),
+        (all) => all && (all.length > 0 ? acceptAndShow(all) : warnOfFiles(`${files[0]!.name} is empty.`)),
+        () => warnOfFiles(`${files[0]!.name} cannot be read. Check its permissions, and drop it again.`),
       )
   }
   onPagePaste(pasteText, signal)

@@ -10,6 +10,7 @@ import { startPaste } from '../../features/paste/active-paste.ts'
 import { Paste } from '../../features/paste/paste.ts'
 import { acceptInput } from '../../features/paste/accept-input.ts'
 import type { Visit } from '../../routing/router.ts'
+import { keepFileWarnings } from '../../features/conversation/file-warnings.ts'
 import { rememberFiles } from '../../features/conversation/stored-files.ts'
 import { CapturePage, namesCapture } from './lazy-parts.ts'
 import { PastePage } from './paste/paste-page.tsx'
@@ -39,6 +40,7 @@ async function openServedFiles(visit: Visit, signal: AbortSignal): Promise<Serve
     await fetchFiles(signal),
     (input) => startPaste(input, paste),
     (files) => {
+      keepFileWarnings(files)
       rememberFiles(document, files)
       opened.set(document, 'capture')
     },

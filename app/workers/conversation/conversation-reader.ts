@@ -68,7 +68,7 @@ export class ConversationReader {
   readonly #labels = new RequestLabels(this.#stored, this.#analysis)
   readonly #visible = new VisibleRows(this.#analysis, this.#batches, this.#labels)
   readonly #participants = new Participants(this.#analysis.inspection)
-  readonly #overview: OverviewRun
+  readonly overview: OverviewRun
   readonly #shown: ShownList
   readonly #viewReader: ViewReader
   readonly #parts: LoaderContext
@@ -112,7 +112,7 @@ export class ConversationReader {
     const sendRows = (): void => emit(this.#sentRows())
     this.#viewReader = new ViewReader(this.#analysis, this.#shown, this.#visible, sendRows, this.#failed)
     const isFinal = (): boolean => ['done', 'stopped'].includes(this.#phase) && !this.#shown.isFiltering
-    this.#overview = new OverviewRun(
+    this.overview = new OverviewRun(
       this.#analysis.inspection,
       this.#shown,
       (overview) => emit({ overview }),
@@ -182,7 +182,7 @@ export class ConversationReader {
     if (text !== this.#shown.filter.text) this.#viewReader.postponeLabels()
     this.#shown.setFilter(text)
     this.records.restart(this.#shown.filter)
-    this.#overview.update(true)
+    this.overview.update(true)
     this.sequence.update(true)
     this.#progress(true)
   }
@@ -193,7 +193,7 @@ export class ConversationReader {
 
   /** Turns updates of the overview on or off. */
   watchOverview(isWatched: boolean): void {
-    this.#overview.watch(isWatched)
+    this.overview.watch(isWatched)
   }
 
   /** Decodes keys and values with these schemas from now on. */
@@ -344,7 +344,7 @@ export class ConversationReader {
     this.#more = this.#newMore()
     this.#emit({ state: this.#state(), ...this.#sentRows() })
     void this.#viewReader.run()
-    this.#overview.update()
+    this.overview.update()
     this.sequence.update()
     this.records.update()
     if (atOnce || now > this.#nextMinimap) this.#sendMinimap()
@@ -367,7 +367,7 @@ export class ConversationReader {
       connections: all.connections.size,
       ...this.#participants.count(all.connections),
       duration: list.hasTimes ? list.endTime : undefined,
-      remarks: [...describeSkipped(list), ...this.#overview.withoutExplained(this.#remarks)],
+      remarks: [...describeSkipped(list), ...this.overview.withoutExplained(this.#remarks)],
       coverage: measureCoverage(list),
       hasSecrets: secrecy === 'secret',
       mayMask: secrecy !== undefined || !this.#analysis.opensBatches,

@@ -82,6 +82,24 @@ export class OverviewRun {
     return remarks.filter((text) => !hidden.has(text.split(' ')[0]!))
   }
 
+  /**
+   * Undefined unless a filter is set and the overview has findings. `keepUntil` is the first whole second after all of
+   * their steps, if later exchanges follow.
+   */
+  spanFindings(): { readonly keepUntil: number | undefined } | undefined {
+    const { list, findings } = this.inspection
+    const shown = this.shown.filter.terms.length === 0 ? [] : findings.report(this.#matches)
+    if (shown.length === 0) return undefined
+    const times = shown
+      .flatMap(({ evidence }) => evidence)
+      .flatMap(({ frames, events }) => [
+        ...frames.map(({ frame }) => list.time(frame)),
+        ...events.map(({ time }) => time),
+      ])
+    const seconds = Math.floor(times.reduce((a, b) => Math.max(a, b), 0) / 1e6) + 1
+    return { keepUntil: list.hasTimes && seconds * 1e6 <= list.endTime ? seconds : undefined }
+  }
+
   async #run(): Promise<void> {
     clearTimeout(this.#rest)
     this.#isRunning = true

@@ -12,7 +12,7 @@ import {
 import { PANE_MENUS } from '../../../features/pane/pane-tools.tsx'
 import type { OpenConversation } from '../../../features/conversation/open-conversation.ts'
 import { storeFiles } from './store-files.ts'
-import { openFiles } from '../../../features/conversation/open-files.ts'
+import { awaitLinkedFile, openFiles } from '../../../features/conversation/open-files.ts'
 import { isServedByCli } from '../../../routing/cli-assets.ts'
 import { usePageCommands } from '../../../routing/page-commands.ts'
 import { findBytesInUrl } from '../../../routing/bytes-in-url.ts'
@@ -82,6 +82,7 @@ function RecordsTab({ onOpen }: TabProps) {
 
 /** Shown if the URL names a capture that this browser does not have. Files never leave the machine that opened them. */
 function MissingFile() {
+  useEffect(awaitLinkedFile, [])
   const name = visibleText(new URLSearchParams(currentUrl().search).get('capture') ?? '')
   // The URL of a dropped folder has the path of its first file.
   const folder = /^([^/]+)\//.exec(name)?.[1]

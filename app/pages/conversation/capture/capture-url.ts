@@ -5,14 +5,21 @@ import { currentUrl } from '../../../routing/browser-history.ts'
 import { pushPageUrl, replacePageUrl, type Visit } from '../../../routing/router.ts'
 
 const PLACE = ['tab', 'finding', 'follow'] as const
-const IN_URL = [...PLACE, 'findingStep', 'filter', 'selected', 'record', 'step'] as const
+const IN_URL = [...PLACE, 'findingStep', 'filter', 'selected', 'linked', 'record', 'step'] as const
 
 /** Flags have no value. */
 export const formatSearch = (search: URLSearchParams): string =>
   search.toString().replace(/\b(live|serve|paste)=/, '$1')
 
+/** While frames are still unread or encrypted, the URL keeps the one that it has named. */
+function frameInUrl({ state, linked, selected, tab, step }: OpenConversation): number | null {
+  const mayListMore = !state || state.phase === 'reading' || Boolean(state.withoutKey)
+  if (linked !== null && mayListMore) return linked
+  return tab === 'sequence' && step?.exchange === selected ? step.frame : selected
+}
+
 function searchOf(open: OpenConversation, isPaste: boolean): string {
-  const { isLive, filter, selected, tab, follow, step, finding, findingStep } = open
+  const { isLive, filter, tab, follow, finding, findingStep } = open
   const search = new URLSearchParams(currentUrl().search)
   // Until the files are read, only the URL knows.
   const isLog =
@@ -22,12 +29,7 @@ function searchOf(open: OpenConversation, isPaste: boolean): string {
   set('follow', follow)
   if (isLog) search.delete('exchange')
   // The frames of live traffic have other numbers after a reload.
-  set(
-    isLog ? LOG_URL_NAMES.row : 'exchange',
-    selected === null || isLive
-      ? ''
-      : String(tab === 'sequence' && step?.exchange === selected ? step.frame : selected),
-  )
+  set(isLog ? LOG_URL_NAMES.row : 'exchange', isLive ? '' : String(frameInUrl(open) ?? ''))
   const tabName = isLog && tab === 'exchanges' ? LOG_URL_NAMES.tab : tab
   // Without a tab, the URL of a paste names its text.
   set('tab', tab === defaultTab(search) && !isPaste ? '' : tabName)

@@ -8,6 +8,7 @@ import { MenuContent, type MenuLabels } from '../../../ui/menu.tsx'
 import { closeMessage, type Message, messageStore, say, warn } from '../../../ui/messages.ts'
 import { saveBlob } from '../../../ui/save-bytes.ts'
 import type { ExportForm, ExportScope } from '../../../workers/conversation/types.ts'
+import { SaveNote } from './save-note.tsx'
 
 const FORMS: readonly {
   readonly form: ExportForm
@@ -92,6 +93,7 @@ export function ExportMenu(labels: MenuLabels) {
   return (
     <MenuContent
       {...labels}
+      footer={state?.filter !== '' && <SaveNote />}
       {...(mayHaveSecrets && {
         subject: { title: 'Secrets', value: secrets, options: SECRET_CHOICES, onChange: setSecrets },
       })}

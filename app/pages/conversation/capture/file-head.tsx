@@ -15,7 +15,7 @@ import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { focusList } from './conversation-rows.tsx'
 import { acceptInput } from '../../../features/paste/accept-input.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
-import { warn } from '../../../ui/messages.ts'
+import { warnOfFiles } from '../../../features/conversation/file-warnings.ts'
 import { Phrase } from '../../../ui/phrase.tsx'
 import { FilterField } from './filter-field.tsx'
 import { CoverageNotes, SaveMenu } from './head-parts.tsx'
@@ -24,10 +24,10 @@ import { TopicNamesNote } from './topic-names-note.tsx'
 const MAX_OPEN_NOTES = 4
 
 const refuse = (): void =>
-  warn('This is not a TLS key log: it has no line such as CLIENT_RANDOM or CLIENT_TRAFFIC_SECRET_0.')
+  warnOfFiles('This is not a TLS key log: it has no line such as CLIENT_RANDOM or CLIENT_TRAFFIC_SECRET_0.')
 
 /** Offers to decrypt the connections that lack a key. */
-function EncryptedNote({ count }: { readonly count: number }) {
+export function EncryptedNote({ count }: { readonly count: number }) {
   const keyLogs = useStore(keyLogStore, (tab) => tab.keyLogs)
   const tried = keyLogs.length === 1 ? visibleText(keyLogs[0]!.name) : `the ${keyLogs.length} key logs of this tab`
   const advice =

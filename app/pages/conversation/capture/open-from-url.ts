@@ -1,6 +1,7 @@
 /** Opens the conversation that the URL names: live traffic, a sample, or files that this browser still has. */
 import { currentUrl } from '../../../routing/browser-history.ts'
 import { captureConversation, type FirstView } from '../../../features/conversation/conversation-store.ts'
+import { retractWarningsOfOtherFiles } from '../../../features/conversation/file-warnings.ts'
 import { bundledFiles, findDocumentFiles, rememberFiles } from '../../../features/conversation/stored-files.ts'
 import { readViewFromUrl } from '../../../features/conversation/open-files.ts'
 import { bundledCapturePath, findSample } from '../../../features/conversation/samples.ts'
@@ -29,7 +30,9 @@ export async function openFromUrl({ document, isReturn, handover }: Visit, signa
   const files = handover.files ?? (await findDocumentFiles(document)) ?? (await loadSample(name))
   if (!files) return false
   rememberFiles(document, files)
-  if (!signal.aborted) showFiles(files, isReturn)
+  if (signal.aborted) return true
+  retractWarningsOfOtherFiles(files)
+  showFiles(files, isReturn)
   return true
 }
 

@@ -21,6 +21,7 @@ import { announce } from '../../../ui/messages.ts'
 import { usePageKeys } from '../../../ui/use-page-keys.ts'
 import { Phrase } from '../../../ui/phrase.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
+import { EncryptedNote } from '../capture/file-head.tsx'
 import { Advice, Effects, Severity } from '../capture/overview/findings.tsx'
 import { FindingStep } from './finding-step.tsx'
 import { ShareFinding } from './share-finding.tsx'
@@ -50,10 +51,12 @@ export function FindingStory(props: FindingStoryProps) {
     return () => conversation.watchOverview(false)
   }, [conversation, files, needsOverview])
   if (overview && finding) return <OpenFinding key={id} {...props} finding={finding} all={overview.findings} />
+  const { withoutKey = 0 } = props.state
   const isMissing = overview !== null && (overview.isFinal || props.state.tap !== undefined)
   return (
     <div className="finding-missing">
       <h1 tabIndex={-1}>{isMissing ? `There is no finding ${visibleText(id)}` : 'Looking for the finding…'}</h1>
+      {isMissing && withoutKey > 0 && <EncryptedNote count={withoutKey} />}
       <a {...inPageLink(hrefOf(''), () => conversation.showFinding(''))}>All findings</a>
     </div>
   )
