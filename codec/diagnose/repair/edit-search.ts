@@ -7,7 +7,7 @@
 import { EDIT_COSTS, MAX_EDITED_PENALTY, PAIR_COST } from '../weights.ts'
 import type { GrammarSlot } from './grammar.ts'
 import { editsAt, isUnnamed, type SchemaEdit } from './schema-edits.ts'
-import { listFirstVisits, PREVIEW_SLOTS, progressOf, type Walk } from './walk.ts'
+import { listFirstVisits, MAX_RECORDED_SLOTS, PREVIEW_SLOTS, progressOf, type Walk } from './walk.ts'
 
 export interface EditLimits {
   /** A third edit would explain nearly any bytes. */
@@ -89,7 +89,8 @@ const isPlausible = ({ penalty, score }: Walk): boolean =>
 
 /** Like `Walk.finish`, but gives up as soon as the values are too implausible. */
 function finishPlausibly(walk: Walk, trail?: Walk[]): boolean {
-  while (walk.slot) {
+  for (let count = 0; walk.slot; count++) {
+    if (count >= MAX_RECORDED_SLOTS) return false
     trail?.push(walk.fork())
     if (!walk.step() || !isPlausible(walk)) return false
   }
