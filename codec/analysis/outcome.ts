@@ -1,5 +1,5 @@
 /** An exchange, and how it ended: its latency, why it has no response, and whether it failed. */
-import { type FrameFacts, isTlsAlert } from './facts/frame-facts.ts'
+import { type FrameFacts, isTlsAlert, lacksMaxWait } from './facts/frame-facts.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
 import type { Note } from './notes.ts'
 import type { ListedRecord } from './records/listed-record.ts'
@@ -86,7 +86,8 @@ export function outcomeOf(exchange: Exchange): ExchangeOutcome {
   if (exchange.isAwaited?.() === true) return 'awaited'
   const { closed } = list.connections[list.connection(request)]!
   if (closed?.by === 'broker') return 'broker-closed'
-  const overdue = endOfWait(list, request) - list.time(request) - (facts?.maxWait ?? 0) * 1000
+  const allowed = lacksMaxWait(list, request, facts) ? Infinity : (facts?.maxWait ?? 0) * 1000
+  const overdue = endOfWait(list, request) - list.time(request) - allowed
   if (closed) return overdue < MIN_TIMEOUT_MICROS ? 'client-closed' : 'unanswered'
   return list.hasTimes && overdue < REQUEST_TIMEOUT_MICROS ? 'capture-ended' : 'unanswered'
 }

@@ -8,10 +8,12 @@ import { findMessageEnd } from '../frame/unfinished-frame.ts'
 import type { FrameList } from './frame-list.ts'
 import { isRequest, REQUEST_HEAD, RESPONSE_HEAD, SIZE_LENGTH } from './frame-start.ts'
 import type { FrameHead } from './probation.ts'
+import type { Gap } from './partial-frame.ts'
 
 export interface PlacedFrame extends FrameHead {
   readonly place: number
   readonly mark: number
+  readonly gaps?: readonly Gap[] | undefined
 }
 
 export class FramePairer {
@@ -101,6 +103,7 @@ export class FramePairer {
       isResponse,
       kind: isToken ? 'sasl-token' : 'message',
       isComplete: frame.length === size,
+      gaps: frame.gaps?.filter(({ at }) => at < frame.length),
       time,
       size,
       apiKey,

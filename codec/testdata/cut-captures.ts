@@ -37,3 +37,15 @@ export function cutStart(file: Buffer, share: number): Buffer {
   const before = dropped.map(([start], i) => file.subarray(dropped[i - 1]?.[1], start))
   return Buffer.concat([...before, file.subarray(dropped.at(-1)?.[1])])
 }
+/** A little-endian pcap, with each packet truncated to the length that `lengthOf` gives. It drops one of length 0. */
+export function truncatePackets(file: Buffer, lengthOf: (index: number) => number): Buffer {
+  const packets = listPackets(file).flatMap(([start, end], index) => {
+    const length = Math.min(lengthOf(index), end - start - PACKET_HEADER_BYTES)
+    const packet = Buffer.from(file.subarray(start, start + PACKET_HEADER_BYTES + length))
+    packet.writeUInt32LE(length, 8)
+    return length === 0 ? [] : [packet]
+  })
+  return Buffer.concat([file.subarray(0, FILE_HEADER_BYTES), ...packets])
+}
+
+export const isLittleEndianPcap = (file: Buffer): boolean => MAGICS.includes(file.readUInt32LE(0))

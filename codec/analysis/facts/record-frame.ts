@@ -38,7 +38,7 @@ export function toRecordFrame(
   const spec = specOf(list, index)
   if (list.kind(index) === 'printed-record')
     return { list, index, bytes, spec, printed: list.printed.get(index)?.record }
-  const captured = gaps[0] ? bytes.subarray(0, gaps[0].at) : bytes
+  const captured = gaps[0] ? bytes.subarray(0, gaps[0].at) : list.beforeGap(index, bytes)
   const isTruncated = !list.isComplete(index)
   if (lacksSize(list, index, bytes))
     return { list, index, bytes: captured, isTruncated, spec: { ...spec, format: 'header+body' } }

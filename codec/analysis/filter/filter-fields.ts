@@ -88,7 +88,8 @@ export function fieldTerms(path: string, operator: Operator, text: string, isQuo
   const hasField = (exchange: Exchange): boolean =>
     exchange.bytes().some((bytes, side) => {
       const frame = side === 0 ? firstFrameOf(exchange) : exchange.response
-      return someRow(decodeAs(bytes, specOf(exchange.list, frame, bytes)), names, matchesRow)
+      const { list } = exchange
+      return someRow(decodeAs(list.beforeGap(frame, bytes), specOf(list, frame, bytes)), names, matchesRow)
     })
   return [
     { needs: 'list', matches: mayHaveField },
@@ -112,10 +113,15 @@ const namesOf = (layout: Layout, row: number): string[] =>
     .replace(/\[\d+\]/g, '')
     .split('.')
 
-/** Secrets and single records are left out. An array of primitives is compared by its elements, any other by its length. */
+/** Secrets, truncated values and single records are left out. An array of primitives is compared by its elements, any other by its length. */
 function isComparable(layout: Layout, row: number): boolean {
-  const { secret, role, element } = layout.shape(row)
-  return secret !== true && role !== 'record' && (!element || element.kind === 'struct' || layout.value(row) === null)
+  const { secret, role, element, startOf } = layout.shape(row)
+  return (
+    secret !== true &&
+    !startOf &&
+    role !== 'record' &&
+    (!element || element.kind === 'struct' || layout.value(row) === null)
+  )
 }
 
 function fieldNameOf(layout: Layout, row: number): string {

@@ -36,7 +36,9 @@ export class Retries {
 
   /** If the request is a retry, returns how the previous attempt ended. */
   takeRequest({ list, index, apiKey, session, details, asked }: SeenFrame): RetryCause | undefined {
-    if (traitsOf(apiKey).isHeartbeat) return undefined
+    // Truncated requests can differ in what they lack.
+    const isTruncated = list.isTruncated(index) && !list.withoutRecords.has(index)
+    if (traitsOf(apiKey).isHeartbeat || isTruncated) return undefined
     const id = (asked!.id = mixHash(mixHash(session.party.hash, details.bodyHash), apiKey))
     const earlier = this.#open.get(id)
     const error = this.#failed.size > 0 ? this.#failed.get(id) : undefined

@@ -30,7 +30,7 @@ export function pushEvent<Event>(list: FrameList, events: Event[], event: Event)
   list.addCaveat('dropped-event', pushBounded(events, event))
 }
 
-/** Its bytes and details are valid only during the call. */
+/** Its bytes end at its first gap. They and its details are valid only during the call. */
 export interface SeenFrame extends ListedFrame, Moment {
   readonly apiKey: number
   readonly facts: FrameFacts

@@ -2,6 +2,7 @@
 import type { ConnectionGap, ExchangeGap } from '../../net/byte-stream.ts'
 import type { ClusterModel } from './model.ts'
 import type { Client, Session } from './parties.ts'
+import { listTruncatedFrames, type TruncatedFrames } from './truncated-frames.ts'
 
 /** The APIs whose absence matters, by key or by a test; undefined for all. */
 type Apis = readonly number[] | ((apiKey: number) => boolean) | undefined
@@ -40,6 +41,7 @@ export class Sight {
   /** By client; undefined for those of all clients. */
   readonly #omitted = new Map<Client | undefined, ExchangeGap[]>()
   readonly #pauses: readonly ExchangeGap[]
+  readonly #truncated: ReadonlyMap<Client | undefined, TruncatedFrames>
   #nodesByHost: Map<string, Set<number | undefined>> | undefined
 
   constructor(private readonly model: ClusterModel) {
@@ -56,24 +58,37 @@ export class Sight {
       this.#omitted.get(client)!.push(gap)
     }
     this.#pauses = [...listTapPauses(model), ...listSkippedTimes(model)]
+    this.#truncated = listTruncatedFrames(model)
   }
 
-  /** Whether no exchange of the client in this time was left out of a saved file, or passed while nothing was captured. */
+  /**
+   * Whether no exchange of the client in this time was left out of a saved file, or passed while nothing was captured.
+   * With `apis`, their frames must not be truncated either.
+   */
   keptAllOf(client: Client, from: number, to: number, apis?: Apis): boolean {
     // The request that had its client id can be among those that were left out (KIP-1313).
     if (client.id === '') return this.keptAll(from, to, apis)
-    return !hides(this.#omitted.get(client), from, to, apis) && !hides(this.#pauses, from, to, apis)
+    return !hides(this.#omitted.get(client), from, to, apis) && this.#capturedAll(client, from, to, apis)
   }
 
   /** The same for the clients that the file has. Without the others, it is like a capture on these clients' hosts. */
   keptAllOfPresent(from: number, to: number, apis?: Apis): boolean {
     const hasGap = [...this.#omitted].some(([client, gaps]) => client && hides(gaps, from, to, apis))
-    return !hasGap && !hides(this.#pauses, from, to, apis)
+    return !hasGap && this.#capturedAll(undefined, from, to, apis)
   }
 
   /** The same for all clients. */
   keptAll(from: number, to: number, apis?: Apis): boolean {
-    return !hides(this.#omitted.get(undefined), from, to, apis) && !hides(this.#pauses, from, to, apis)
+    return !hides(this.#omitted.get(undefined), from, to, apis) && this.#capturedAll(undefined, from, to, apis)
+  }
+
+  #capturedAll(client: Client | undefined, from: number, to: number, apis: Apis): boolean {
+    return !hides(this.#pauses, from, to, apis) && this.readAll(from, to, apis, client)
+  }
+
+  /** Whether no frame of these APIs in this time is truncated. Without APIs only times matter, and such a frame has its time. */
+  readAll(from: number, to: number, apis: Apis, client?: Client): boolean {
+    return !apis || this.#truncated.get(client)?.hasAny(from, to, (apiKey) => matters(apiKey, apis)) !== true
   }
 
   /** Whether, in addition, no packet of the client's connections was lost in this time. */

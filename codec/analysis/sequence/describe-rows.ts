@@ -238,7 +238,8 @@ interface FrameLabel {
 }
 
 /** A frame with the records of Kafka's own topics opened. */
-export function decodeListed({ list, notes }: ConversationAnalysis, frame: number, bytes: Uint8Array): Layout {
+export function decodeListed({ list, notes }: ConversationAnalysis, frame: number, captured: Uint8Array): Layout {
+  const bytes = list.beforeGap(frame, captured)
   const spec = specOf(list, frame, bytes)
   if (bytes.length > MAX_OPENED_BYTES && foldKindOf(list.apiKey(frame)) === 'polls') return decodePlain(bytes, spec)
   const layout = decodeAs(bytes, spec)

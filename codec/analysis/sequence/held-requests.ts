@@ -1,5 +1,6 @@
 /** What `sequence.ts` asks about requests that a broker holds. */
 import type { ConversationAnalysis } from '../analysis.ts'
+import { lacksMaxWait } from '../facts/frame-facts.ts'
 import { MIN_WAIT_MICROS } from '../model/waits.ts'
 
 /** Returns a test for requests that the broker held for a second or more, beyond what long polls allowed. */
@@ -10,7 +11,9 @@ export function createOverdueTest(analysis: ConversationAnalysis): (request: num
     if (response < 0) return waiting.has(request)
     const latency = list.time(response) - list.time(request)
     if (latency < MIN_WAIT_MICROS || list.untimed.has(response)) return false
-    const allowed = (analysis.factsOf(request)?.maxWait ?? 0) * 1000 + (inspection.queued.get(request) ?? 0)
+    const facts = analysis.factsOf(request)
+    if (lacksMaxWait(list, request, facts)) return false
+    const allowed = (facts?.maxWait ?? 0) * 1000 + (inspection.queued.get(request) ?? 0)
     return latency - allowed >= MIN_WAIT_MICROS
   }
 }

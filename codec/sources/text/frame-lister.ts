@@ -97,6 +97,7 @@ export class FrameLister {
       kind,
       isResponse: spec.side ? spec.side === 'response' : frame.direction === 'server',
       isComplete: frame.holes.length === 0,
+      gaps,
       time: (this.#time = time ?? this.#time),
       size: frame.incomplete?.size ?? sizeWithGaps(frame) ?? bytes.length,
       apiKey,

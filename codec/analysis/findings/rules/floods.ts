@@ -2,7 +2,7 @@
 import { API, apiName } from '../../../catalog/api-keys.ts'
 import { setBounded } from '../../../conversation/bounded-collections.ts'
 import { formatDuration, formatNumber } from '../../../bytes/quantities.ts'
-import { countDeclared } from '../../facts/frame-facts.ts'
+import { countDeclared, lacksMaxWait } from '../../facts/frame-facts.ts'
 import type { Client } from '../../model/parties.ts'
 import { Samples } from '../../model/samples.ts'
 import type { RuleResult } from '../finding.ts'
@@ -46,7 +46,7 @@ export const busyPolling: FindingRule = ({ list }) => {
     apis: [API.Fetch],
     response({ facts, asked, session: { party }, request, index, time }) {
       if (!asked || countDeclared(facts) > 0 || facts.errors.length > 0 || asked.replicaId >= 0) return
-      if (list.withoutRecords.has(index)) return
+      if (list.withoutRecords.has(index) || list.isTruncated(index) || lacksMaxWait(list, request, asked.facts)) return
       // A response with only a marker, or with news of the high watermark, comes early too.
       if (
         time - list.time(request) >= MIN_POLL_WAIT_MICROS ||

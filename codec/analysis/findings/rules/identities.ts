@@ -345,6 +345,8 @@ function judgeMisroutings(
   // Where there is a response, it decides.
   const isDecided = !failures && frames.every((one) => list.partner(one) >= 0)
   if (!leader || leader.value === node || leader.value === NO_LEADER || isDecided) return undefined
+  // A truncated response can have named this broker since.
+  if (!sight.readAll(list.time(leader.frame), list.time(first.request), [API.Metadata])) return undefined
   // The client may have received newer metadata than the capture has.
   const isSeen = news >= 0 && sight.sawAllOf(client, list.time(news), Infinity, [API.Metadata, apiKey])
   const unbroken = failures?.filter(({ start, end }) => sight.keptAllOf(client, start, end, [apiKey]))

@@ -310,7 +310,8 @@ export const saslRequired: FindingRule = ({ list, model: { parties }, listenerOf
       const apiKey = list.apiKey(request)
       const { security, versions } = session.listener
       const lacksSasl = versions?.every((api) => api.apiKey !== API.SaslHandshake) === true
-      if (lacksSasl && security !== 'sasl') return false
+      const mayLackSasl = !versions && session.connection.gaps !== undefined
+      if ((lacksSasl || mayLackSasl) && security !== 'sasl') return false
       // In a capture that begins later, the login is missing for another reason.
       const isFromStart = session.connection.time !== list.time(session.first) && !session.connection.isOlderThanCapture
       const isStart =
