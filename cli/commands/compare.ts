@@ -106,7 +106,7 @@ async function compare(args: Arguments, io: Io): Promise<number> {
       ([name, { spec, bytes, sure }]) =>
         `${name}: ${sure ? '' : 'likely '}${specLabel(spec)}, ${formatQuantity(bytes.length, 'byte')}`,
     ),
-    ...(departure ? [withShortPaths(formatDeparture(departure), ...frames)] : []),
+    ...(departure ? [withShortPaths(formatDeparture(departure, mistakes?.[0]?.truncated), ...frames)] : []),
     ...(mistakes ?? []).map(
       (mistake) =>
         `${statesDoubt(mistake.message) ? 'In' : 'Cause in'} ${mistake.side.toUpperCase()}: ${withShortPaths(describeMistake(mistake), ...frames)}`,
@@ -188,7 +188,8 @@ function formatDifference({ path, kind, a, b, incidental, owners = [], meanings 
   const left = excerpt(textA, textB) + formatMeaning(a, meanings[0])
   const right = excerpt(textB, textA) + formatMeaning(b, meanings[1])
   const { mark, word } = DIFFERENCE_LABELS[kind]
-  const values = kind === 'changed' ? `${left} -> ${right}` : kind === 'added' ? right : left
+  const known = a === null ? (b === null ? 'not known' : `B has ${right}`) : `A has ${left}`
+  const values = { changed: `${left} -> ${right}`, added: right, removed: left, reencoded: left, missing: known }[kind]
   const place = owners.length > 0 ? `${path} (${owners.join(' / ')})` : path
   return `${mark} ${word.padEnd(10)} ${place}: ${values}${incidental ? ' (incidental)' : ''}`
 }

@@ -1,5 +1,5 @@
 /** A decoded frame as the JSON that docs/json-output.md documents. Programs depend on the names of the fields. */
-import type { Foreign, Layout, Problem, Range, Explanation, Value } from '../../codec/index.ts'
+import type { Foreign, Layout, Problem, Range, Explanation } from '../../codec/index.ts'
 import {
   allPaths,
   EncodeError,
@@ -15,11 +15,11 @@ import {
   hexEncode,
   isGuessedRecord,
   isPart,
+  knownFieldsToKafkaJson,
   labelOfFormat,
   maskBytes,
   maskHex,
   nodeValue,
-  partOf,
   printedToJson,
   reportProblems,
   toKafkaJson,
@@ -150,29 +150,22 @@ function withOnlyProblem(
 function parts(layout: Layout, secrets: readonly Range[]): { header: Json; body: Json } {
   const { subject } = layout
   const shown = secrets.length === 0 ? layout : (subject.readPlain ?? subject.read)(maskBytes(layout.bytes, secrets))
-  const { schema, version, readAs = version, headerSchema, headerVersion } = subject
-  const json = (value: Value | undefined, of: typeof schema, at: number | undefined): Json => {
-    try {
-      return value === undefined || of === undefined || at === undefined ? null : (toKafkaJson(of, at, value) as Json)
-    } catch (error) {
-      // A version newer than the catalog may have a null where the schema allows none. `nodes` has its fields.
-      if (error instanceof EncodeError) return null
-      throw error
-    }
+  const partJson = (name: string): Json => {
+    const row = shown.row(name)
+    return row < 0 ? null : jsonOrNull(() => knownFieldsToKafkaJson(shown, row))
   }
-  if (subject.kind !== 'frame') return { header: null, body: json(valueIfSound(shown), schema, version) }
-  return {
-    header: json(partOf(shown, 'header'), headerSchema, headerVersion),
-    body: json(partOf(shown, 'body'), schema, readAs),
-  }
+  if (subject.kind === 'frame') return { header: partJson('header'), body: partJson('body') }
+  const { kind, schema, version } = subject
+  const isStructure = kind !== 'records' && kind !== 'part' && schema !== undefined && version !== undefined
+  return { header: null, body: isStructure ? jsonOrNull(() => toKafkaJson(schema, version, valueOf(shown))) : null }
 }
 
-function valueIfSound(layout: Layout): Value | undefined {
-  if (layout.subject.kind === 'records' || layout.subject.kind === 'part') return undefined
+function jsonOrNull(write: () => unknown): Json {
   try {
-    return valueOf(layout)
+    return (write() ?? null) as Json
   } catch (error) {
-    if (error instanceof UnreadableError) return undefined
+    // A version newer than the catalog may have a null where the schema allows none. `nodes` has its fields.
+    if (error instanceof EncodeError || error instanceof UnreadableError) return null
     throw error
   }
 }
@@ -183,11 +176,17 @@ function* nodesOf(spaces: readonly Layout[], secretsIn: (space: Layout) => reado
     let row = 0
     for (const path of allPaths(layout)) {
       const [start, end] = [layout.start(row), layout.end(row)]
-      yield { space, path, type: layout.shape(row).type, start, end, value: nodeValue(layout, row, secrets) }
+      const node = { space, path, type: layout.shape(row).type, start, end, value: nodeValue(layout, row, secrets) }
+      yield layout.isWhole(row) ? node : { ...node, ...describeIncomplete(layout, row) }
       row++
     }
   }
 }
+
+const describeIncomplete = (layout: Layout, row: number): Record<string, Json> => ({
+  complete: false,
+  ...(layout.shape(row).startOf && { startOf: layout.fieldPath(row) }),
+})
 
 function* problemsOf({ assessment }: DiagnosedFrame): Iterable<Json> {
   for (const { reaction, request, ...problem } of reportProblems(assessment))

@@ -6,8 +6,8 @@ import { isBroken } from '../layout/problem.ts'
 import { matchSiblings } from './match.ts'
 import { bytesOf, FrameTree, isComputed, type Node } from './nodes.ts'
 
-/** `reencoded`: the same value in other bytes. */
-export type DifferenceKind = 'changed' | 'added' | 'removed' | 'reencoded'
+/** `reencoded`: the same value in other bytes. `missing`: one input lacks it, so nothing is known of a difference. */
+export type DifferenceKind = 'changed' | 'added' | 'removed' | 'reencoded' | 'missing'
 
 export interface Pair {
   readonly a: Node | undefined
@@ -37,7 +37,8 @@ export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll
         !isWrong(node) &&
         (causePath === undefined || node.layout.path(node.row) !== causePath))
     pair.kind = kind
-    pair.incidental = !changesEncoding(pair) && isIncidental(treeA, pair.a) && isIncidental(treeB, pair.b)
+    pair.incidental =
+      kind !== 'missing' && !changesEncoding(pair) && isIncidental(treeA, pair.a) && isIncidental(treeB, pair.b)
     differences++
   }
   const listOneSide = (side: 'a' | 'b', node: Node | undefined, depth: number): void => {
@@ -47,17 +48,21 @@ export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll
     }
   }
 
-  const visit = (left: Node | undefined, right: Node | undefined, depth: number): void => {
-    const isSame = left && right && haveSameBytes(left, right)
+  /** `mayBeMissing`: a side without the row could have it among the bytes that its input lacks. */
+  const visit = (left: Node | undefined, right: Node | undefined, depth: number, mayBeMissing = false): void => {
+    const areWhole = isWhole(left) && isWhole(right)
+    const isSame = areWhole && left && right && haveSameBytes(left, right)
     if (isSame && skipsEqualBytes && left.shape.type === right.shape.type) return
     const pair: Pair = { a: left, b: right, depth, kind: undefined, incidental: false }
     const [length, before] = [pairs.push(pair) - 1, differences]
     if (left && right && !isLeaf(left) && !isLeaf(right) && hasParts(left) === hasParts(right)) {
       const isReordered = visitChildren(left, right, depth + 1)
       // The bytes can differ although no child does, as with the whitespace of JSON.
-      if (isReordered || (!isSame && differences === before)) report(pair, 'reencoded')
+      if (isReordered) report(pair, 'reencoded')
+      else if (!isSame && differences === before) report(pair, areWhole ? 'reencoded' : 'missing')
     } else {
-      if (!left || !right) report(pair, left ? 'removed' : 'added')
+      if (isMissing(left, right, mayBeMissing)) report(pair, 'missing')
+      else if (!left || !right) report(pair, left ? 'removed' : 'added')
       else if (!haveSameValue(left, right)) report(pair, 'changed')
       else if (!isSame) report(pair, 'reencoded')
       listOneSide('a', left, depth + 1)
@@ -75,15 +80,16 @@ export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll
     }
     const matches = matchSiblings({ tree: treeA, nodes: nodesA }, { tree: treeB, nodes: nodesB })
     const matched = new Set(matches.values())
+    const [lacksA, lacksB] = [!isWhole(left), !isWhole(right)]
     let [next, isReordered] = [0, false]
     const visitRemoved = (): void => {
-      while (next < nodesA.length && !matched.has(nodesA[next]!)) visit(nodesA[next++], undefined, depth)
+      while (next < nodesA.length && !matched.has(nodesA[next]!)) visit(nodesA[next++], undefined, depth, lacksB)
     }
     for (const node of nodesB) {
       visitRemoved()
       const partner = matches.get(node)
       if (partner && partner !== nodesA[next++]) isReordered = true
-      visit(partner, node, depth)
+      visit(partner, node, depth, lacksA)
     }
     visitRemoved()
     return isReordered
@@ -91,6 +97,16 @@ export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll
 
   visit(treeA.root, treeB.root, 0)
   return pairs
+}
+
+const isWhole = (node: Node | undefined): boolean => !node || node.layout.isWhole(node.row)
+
+const isNull = ({ layout, row }: Node): boolean => layout.value(row) === null
+
+/** Whether the input lacks what would show a difference. Null differs from any value, also from the start of one. */
+function isMissing(a: Node | undefined, b: Node | undefined, mayBeMissing: boolean): boolean {
+  if (!a || !b) return mayBeMissing || !isWhole(a ?? b)
+  return !(isWhole(a) && isWhole(b)) && ![a, b].some(isNull)
 }
 
 /** A count, length or tag buffer that only one side has, or that is written in another way. Its author must know. */

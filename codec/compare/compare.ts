@@ -57,6 +57,7 @@ export const DIFFERENCE_LABELS: Readonly<Record<DifferenceKind, { readonly mark:
   added: { mark: '+', word: 'added' },
   removed: { mark: '−', word: 'removed' },
   reencoded: { mark: '≈', word: 're-encoded' },
+  missing: { mark: '?', word: 'missing' },
 }
 
 /** Compares two decoded frames field by field, inside their compressed batches too. Secrets are masked by default. */
@@ -112,7 +113,7 @@ function createValueReader(
 ): (node: Node | undefined) => Json {
   const tree = new FrameTree(layouts)
   const read = (node: Node | undefined): Json => {
-    if (!node) return null
+    if (!node?.layout.isWhole(node.row)) return null
     const { layout, row, shape } = node
     if (!hasParts(node) || shape.carries !== undefined) {
       const hidden = secrets.get(layout)!

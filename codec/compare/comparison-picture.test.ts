@@ -18,7 +18,7 @@ function frameOf(bytes: Uint8Array, known: Partial<ComparedFrame['spec']> = {}):
 }
 
 const listMarked = (picture: Picture): string[] =>
-  picture.shapes.flatMap((shape) => ('text' in shape && shape.isBold && /^[≠+−≈]/.test(shape.text) ? shape.text : []))
+  picture.shapes.flatMap((shape) => ('text' in shape && shape.isBold && /^[≠+−≈?]/.test(shape.text) ? shape.text : []))
 
 const METADATA = { side: 'response', apiKey: 3, version: 12 } as const
 function metadata(count: number, leaderOf: (partition: number) => number): ComparedFrame {

@@ -38,6 +38,13 @@ const MARKS = [undefined, INCIDENTAL_MARK, ...KINDS.map((kind) => DIFFERENCE_LAB
 const [SAME, INCIDENTAL] = [0, 1]
 const codeOf = (kind: DifferenceKind): number => MARKS.indexOf(DIFFERENCE_LABELS[kind].mark)
 
+/** For bytes that stand for several fields. If the other frame only lacks some of them, no change is known. */
+function codeOfMixture(codes: Uint8Array): number {
+  const missing = codeOf('missing')
+  const isOnlyMissing = codes.includes(missing) && codes.every((code) => code <= INCIDENTAL || code === missing)
+  return isOnlyMissing ? missing : codeOf('changed')
+}
+
 /** Differing elements that are drawn of a shortened array, and differing batches that are drawn decompressed. */
 const MAX_UNFOLDED = 5
 /** Fewer equal fields in a row are not worth a summary. */
@@ -103,7 +110,7 @@ function markBytes(
     const outer = origin && codes.get(origin.layout)
     if (!origin || !outer) continue
     const [start, end] = [origin.layout.start(origin.row), origin.layout.end(origin.row)]
-    if (marked.has(layout)) outer.fill(codeOf('changed'), start, end)
+    if (marked.has(layout)) outer.fill(codeOfMixture(codes.get(layout)!), start, end)
   }
   return codes
 }
@@ -132,7 +139,7 @@ function listMarkedParts(
   return limitParts(parts.length > MAX_PARTS ? foldEqualFields(parts, differs) : parts).map((part) => {
     const own = codes.subarray(part.start, part.end)
     const isUniform = own.every((code) => code === own[0])
-    const ofMixture = differs(part) ? codeOf('changed') : INCIDENTAL
+    const ofMixture = differs(part) ? codeOfMixture(own) : INCIDENTAL
     const code = isUniform ? (own[0] ?? SAME) : ofMixture
     return { ...fold(part), mark: MARKS[code], ...(dimsOthers && { isHighlighted: code > INCIDENTAL }) }
   })
@@ -200,8 +207,8 @@ function listNotes(differences: readonly Pair[], { mistakes }: Mistakes): string
     .filter(({ count }) => count > 0)
     .map(({ mark, word, count }) => `${mark} ${String(count)} ${word}`)
   const malformed = mistakes.map(
-    ({ side, repaired }) =>
-      `${side.toUpperCase()} is malformed${repaired ? ', and is compared as if it were fixed' : ''}.`,
+    ({ side, repaired, truncated }) =>
+      `${side.toUpperCase()} is ${truncated ? 'truncated' : 'malformed'}${repaired ? ', and is compared as if it were fixed' : ''}.`,
   )
   return [signs.length > 0 ? signs.join(', ') : 'No differences.', ...malformed]
 }

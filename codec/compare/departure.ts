@@ -69,7 +69,8 @@ function findRootCause(
   return { offset: bytes.length, path: hasSameSize ? sound.path(sound.at(bytes.length)) : unfinished.path }
 }
 
-export function formatDeparture({ side, offset, path }: Departure): string {
+export function formatDeparture({ side, offset, path }: Departure, isTruncated = false): string {
   const [broken, sound] = side === 'a' ? ['A', 'B'] : ['B', 'A']
+  if (isTruncated) return `${broken} is truncated. What it lacks is not compared.`
   return `${broken} is malformed. Its structure departs from ${sound} at 0x${hexDigits(offset)}${path === '' ? '' : `, in ${path}`}.`
 }

@@ -35,7 +35,8 @@ export function matchSiblings(a: Siblings, b: Siblings): Matches {
 }
 
 /** Equal for the elements of one array, and otherwise unique among siblings. */
-function siblingKey({ layout, row, shape }: Node): string {
+function siblingKey({ layout, row, shape: own }: Node): string {
+  const shape = own.startOf ?? own
   if (shape.role === 'tag' && !layout.isLeaf(row)) return `[tag ${Number(layout.value(row + 1))}]`
   // A JSON member whose name cannot be a path segment has it in the row before.
   if (shape.name.startsWith('member#'))

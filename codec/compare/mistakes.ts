@@ -2,6 +2,7 @@
 import { type PlacedSplice, placeSplices, spliced, type Splice } from '../bytes/byte-arrays.ts'
 import { diagnose } from '../diagnose/diagnose.ts'
 import type { Diagnosis } from '../diagnose/diagnosis.ts'
+import { isOnlyTruncated } from '../diagnose/truncation.ts'
 import { formatRootCause } from '../diagnose/wording/format-diagnosis.ts'
 import { bareSpec } from '../frame/frame-spec.ts'
 import { formatProblem } from '../layout/format-problem.ts'
@@ -17,6 +18,8 @@ export interface Mistake {
   readonly message: string
   /** Whether the frame's other fields are compared as if the fix were applied. */
   readonly repaired: boolean
+  /** Set if it lacks bytes, and nothing else is known to be wrong with it. */
+  readonly truncated?: true
 }
 
 /** A malformed frame after its fix. */
@@ -48,25 +51,27 @@ export function findMistakes(a: readonly Layout[], b: readonly Layout[]): Mistak
     alignMalformed(a, b, { departure, repair }).filter(({ kind, incidental }) => kind && !incidental).length
   const possible = departure && first?.diagnosis ? applyFix(first.side, first.layout, first.diagnosis) : undefined
   const repair = possible && count(possible) < count() ? possible : undefined
-  const mistakes = broken.map(({ side, error, diagnosis }) => ({
+  const mistakes = broken.map(({ side, layout, error, diagnosis }) => ({
     side,
     message: diagnosis?.rootCause
       ? formatRootCause(diagnosis.rootCause, diagnosis.explanations[0])
       : formatProblem(error),
     repaired: repair !== undefined,
+    ...(isOnlyTruncated(layout, diagnosis?.explanations[0]) && { truncated: true as const }),
   }))
   return { mistakes, departure, repair }
 }
 
-function diagnoseFrame({ bytes, subject }: Layout): Diagnosis | undefined {
-  if (subject.kind !== 'frame' || subject.hasSize === false) return undefined
+function diagnoseFrame({ bytes, subject, problems }: Layout): Diagnosis | undefined {
+  const hasGap = problems.some(({ code }) => code === 'gap')
+  if (subject.kind !== 'frame' || subject.hasSize === false || hasGap) return undefined
   const { side, apiKey, version } = subject
   return diagnose(bytes, bareSpec({ format: 'size+header+body', side, apiKey, version }))
 }
 
 function applyFix(side: Mistake['side'], broken: Layout, { rootCause, explanations }: Diagnosis): Repair | undefined {
   const [best] = explanations
-  if (!best?.fix || best.code !== rootCause?.code) return undefined
+  if (!best?.fix || best.code !== rootCause?.code || isOnlyTruncated(broken, best)) return undefined
   const changes = placeSplices(best.fix.changes)
   const layout = broken.subject.read(spliced(broken.bytes, best.fix.changes))
   return findError(layout) ? undefined : { side, layout, changes, offset: best.at.offset }

@@ -35,7 +35,7 @@ export class FrameTree {
       const { role, words } = child.shape
       if (words === 'frame') this.children(child, found)
       else if (role === 'tag') found.push(this.children(child).find(({ shape }) => shape.role === 'field') ?? child)
-      else if (words !== 'json.syntax') found.push(child)
+      else if (words !== 'json.syntax' && !isTruncatedField(child)) found.push(child)
       const content = this.contentOf(child)
       if (content) this.children(nodeAt(content, 0), found)
     }
@@ -65,6 +65,12 @@ export class FrameTree {
         return shape.code === 'int64' && isClockReading(node)
     }
   }
+}
+
+/** The first bytes of a number or a length, which say nothing of its value. */
+function isTruncatedField({ layout, row, shape }: Node): boolean {
+  if (shape.words !== 'undecoded' || layout.isWhole(layout.parent(row))) return false
+  return layout.problems.every(({ severity }) => severity !== 'error')
 }
 
 /** Rows from a batch's lastOffsetDelta to its recordCount. */

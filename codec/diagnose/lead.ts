@@ -1,10 +1,8 @@
 /** The first thing that is wrong with a frame, as a verdict tells it. */
-import { formatCount, formatNumber } from '../bytes/quantities.ts'
 import { findPath } from '../layout/find-path.ts'
 import type { Layout } from '../layout/layout.ts'
-import { isBroken, MAX_FRAME_BYTES } from '../layout/problem.ts'
 import { type Assessment, entriesOf, type Entry, type ProblemEntry, rankEntries } from './assessment.ts'
-import type { Diagnostic } from './diagnostic.ts'
+import { describeTruncation, isOnlyTruncated } from './truncation.ts'
 
 /** A note makes no verdict, unless it has a cause or brokers react to it. */
 function makesVerdict(entry: Entry): boolean {
@@ -23,7 +21,7 @@ export function findLead(assessment: Assessment, layouts: readonly Layout[]): En
     return { ...joinChecksums(problems), explanation: first.explanation }
   if (!first) return undefined
   const lead = { ...first, path: locate(first, layouts) }
-  return lead.fixes.length === 0 && isTruncated(layout) ? { ...lead, parts: [describeTruncation(layout)] } : lead
+  return isOnlyTruncated(layout, lead.explanation) ? { ...lead, fixes: [], parts: [describeTruncation(layout)] } : lead
 }
 
 function locate(entry: Entry, layouts: readonly Layout[]): string {
@@ -46,27 +44,5 @@ function joinChecksums(entries: readonly ProblemEntry[]): ProblemEntry {
     range: { start, end },
     replacement: Uint8Array.from([24, 16, 8, 0], (by) => Number(expected) >>> by),
     fixes: [entries.map(({ path, problem }) => ({ op: 'set', path, value: Number(problem.expected) }))],
-  }
-}
-
-/** Whether the bytes end inside a field, and the size and all lengths agree that more should follow. */
-function isTruncated({ problems }: Layout): boolean {
-  const severe = problems.filter(({ severity }) => isBroken(severity))
-  const size = severe.find(({ code }) => code === 'size-mismatch')
-  const isSizePossible = size !== undefined && Number(size.actual) <= MAX_FRAME_BYTES
-  return isSizePossible && severe.length > 1 && severe.every(({ severity }) => severity === 'incomplete')
-}
-
-function describeTruncation(layout: Layout): Diagnostic {
-  const { length } = layout.bytes
-  const { actual, expected } = layout.problems.find(({ code }) => code === 'size-mismatch')!
-  const missing = Number(actual) - Number(expected)
-  return {
-    title: `Truncated after ${formatNumber(length)} of ${formatCount(length + missing, 'byte')}.`,
-    text: 'Up to that point, the size and all lengths are consistent.',
-    remedy: 'Paste the rest of the frame.',
-    path: findPath(layout, '', length - 1),
-    range: { start: length, end: length },
-    isTruncation: true,
   }
 }

@@ -16,6 +16,7 @@ export function encodeNode(layout: Layout, row: number, value: Value, path: stri
   const shape = layout.shape(row)
   const { role, field, struct } = shape
   const around = role === 'element' ? layout.shape(layout.parent(row)).element : undefined
+  if (shape.startOf) throw new EncodeError(layout.fieldPath(row), 'a whole value', 'one that is truncated')
   return atPath(path, () => {
     if (shape.encode) return shape.encode(value)
     if (shape.joinElements && Array.isArray(value)) return shape.joinElements(value.map(shape.encodeElement!))

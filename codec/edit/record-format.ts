@@ -24,6 +24,7 @@ export async function changeRecordFormat(layout: Layout, edit: EditOf<'set'>): P
   const owner = row < 0 ? -1 : layout.parent(row)
   const role = owner < 0 ? '' : layout.shape(owner).role
   if ((role !== 'batch' && role !== 'message') || typeof edit.value !== 'number') return undefined
+  if (!layout.isWhole(owner)) return undefined
   const was = Number(layout.value(row))
   const { name } = layout.shape(row)
   if (name === 'attributes' && (was & 7) !== (edit.value & 7) && isAllowed(2, edit.value))
@@ -38,7 +39,6 @@ export async function changeRecordFormat(layout: Layout, edit: EditOf<'set'>): P
 /** In a batch the records keep their bytes; only the compression changes. */
 async function recompress(layout: Layout, owner: number, attributes: number): Promise<Uint8Array | undefined> {
   const batch = ownerBytes(layout, { owner })
-  if (batch.length < BATCH_HEADER) return undefined
   const holder = findCompressedRecords(layout, owner)
   const compressed = (batch[CRC_START + 1]! & 7) !== 0
   if (compressed && !holder) return undefined

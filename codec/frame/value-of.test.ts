@@ -17,11 +17,11 @@ it('gives records in wire order, with copies of their bytes', async () => {
   expect(Object.entries(batch.records[0])).toEqual(Object.entries(expected))
 })
 
-it('gives only the fields that were read of a record in a truncated compressed batch', async () => {
+it('gives no value for a record in a truncated compressed batch, whose headers are not known', async () => {
   // The gzip stream ends after the record's offset delta and the length of its key.
   const header = '000000000000000000000054ffffffff025fdeaf8b000100000000' + '0000018bcfe56800'.repeat(2)
   const layout = decodeRecords(bytesOf(`${header}${'ff'.repeat(14)}000000011f8b08000000000000ff9361606060cb`))
-  expect(valueOf(await openCompressed(layout, 1))).toStrictEqual([
-    { attributes: 0, timestampDelta: 0n, offsetDelta: 0, undecoded: Uint8Array.of(6), headers: [] },
-  ])
+  const content = await openCompressed(layout, 1)
+  expect(() => valueOf(content)).toThrow('records.batch[0] is truncated.')
+  expect(content.node(content.row('records.batch[0].records[0].offsetDelta')).value).toBe(0)
 })

@@ -137,6 +137,11 @@ export interface NodeShape {
    * @internal
    */
   readonly isRepeated?: boolean
+  /**
+   * For the undecoded start of a string or bytes inside which the input ends: the shape of that field.
+   * @internal
+   */
+  readonly startOf?: NodeShape
   /** The nested format that the rows below this row show: `ConsumerProtocolSubscription v3`. */
   readonly carries?: string
   /**

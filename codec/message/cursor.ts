@@ -1,5 +1,6 @@
 /** A position in the bytes of a message. It reads numbers there, and notes problems on the tape. */
 import { isOddVarint, uvarintAt, uvarintSize } from '../bytes/varint.ts'
+import { addStartRow } from '../layout/partial-content.ts'
 import type { Problem, ProblemCode, Severity } from '../layout/problem.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import type { Tape } from '../layout/tape.ts'
@@ -29,11 +30,28 @@ export class Cursor {
     this.bytes = tape.bytes
   }
 
+  /** Notes a problem and stops reading. */
+  protected fail(...failure: Parameters<Cursor['noteFailure']>): never {
+    this.noteFailure(...failure)
+    throw STOP
+  }
+
+  /** Stops at a string or bytes that need `length` bytes from `content` on. If the input only ends there, their start gets a row. */
+  protected failInContent(shape: number, start: number, content: number, length: number): never {
+    this.pos = start
+    this.noteFailure('length-exceeds', shape, start, this.limit - content, length, content + length)
+    if (content + length <= this.declaredEnd) {
+      addStartRow(this.tape, this.table[shape]!, start, this.limit)
+      this.pos = this.limit
+    }
+    throw STOP
+  }
+
   /**
-   * Notes a problem and stops reading. `neededEnd` is where the failing value would end. If that is within the declared
-   * size, the input is only incomplete; otherwise the value is an error.
+   * `neededEnd` is where the failing value would end. If that is within the declared size, the input is only
+   * incomplete; otherwise the value is an error.
    */
-  protected fail(
+  protected noteFailure(
     code: ProblemCode,
     shape: number,
     start: number,
@@ -41,7 +59,7 @@ export class Cursor {
     actual: string | number,
     neededEnd = Infinity,
     more?: Pick<Problem, 'least' | 'inVarint'>,
-  ): never {
+  ): void {
     const row = this.tape.openRow()
     this.tape.note({
       code,
@@ -54,7 +72,6 @@ export class Cursor {
       actual,
       ...more,
     })
-    throw STOP
   }
 
   /** Notes a problem after which reading goes on. */

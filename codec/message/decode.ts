@@ -164,10 +164,7 @@ export class Decoder extends Cursor {
     const start = this.pos
     const length = this.#length(plan, plan.shape)
     const content = this.pos
-    if (length > this.limit - content) {
-      this.pos = start
-      this.fail('length-exceeds', plan.shape, start, this.limit - content, length, content + length)
-    }
+    if (length > this.limit - content) this.failInContent(plan.shape, start, content, length)
     const row = this.tape.leaf(this.base + plan.shape, start, content + Math.max(0, length))
     if (plan.prefix === 0) this.checkMinimalVarint(row, start)
     if (length <= 0) return
@@ -310,7 +307,7 @@ export class Decoder extends Cursor {
     const end = start + size
     const limit = this.limit
     const whole = this.declaredEnd
-    if (end > (plan ? whole : limit)) this.fail('length-exceeds', TAG_DATA, start, limit - start, size, end)
+    if (end > (plan ? whole : limit)) this.failInContent(TAG_DATA, start, start, size)
     this.limit = Math.min(limit, end)
     this.declaredEnd = end
     if (!plan) {

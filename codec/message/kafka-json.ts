@@ -4,12 +4,14 @@ import { EncodeError } from '../bytes/encode-error.ts'
 import { uuidBytes, uuidText } from '../bytes/uuid.ts'
 import { quotedText } from '../bytes/visible-text.ts'
 import type { Layout } from '../layout/layout.ts'
+import { findPartialContent } from '../layout/partial-content.ts'
+import { isBroken } from '../layout/problem.ts'
 import { readContent } from '../layout/read-value.ts'
 import { copyDefault, resolveMessage } from '../schema/resolve.ts'
 import type { MessageSchema, ResolvedField, ResolvedStruct, ResolvedType, Value } from '../schema/types.ts'
 import { isDefault } from './equal.ts'
 import { parseExactJson } from './exact-json.ts'
-import { structValue, valueOfRow } from './value.ts'
+import { childRows, hasValue, structValue, valueOfRow } from './value.ts'
 
 const INTEGERS: Readonly<Record<string, readonly [bigint, bigint]>> = {
   int8: [-0x80n, 0x7fn],
@@ -33,12 +35,43 @@ export function toKafkaJson(schema: MessageSchema, version: number, value: Value
 
 /**
  * The same for one row of a layout and all below it: a frame gives its body. Undefined for rows that are not part of a
- * message, such as records.
+ * message, such as records, and for those that are not whole or have an error.
  */
-export function rowToKafkaJson(layout: Layout, row: number): unknown {
+export const rowToKafkaJson = (layout: Layout, row: number): unknown =>
+  hasValue(layout, row) ? writeRow(layout, row) : undefined
+
+/** The same for a header or body. If a log omits some of its fields, the JSON has the others. */
+export function knownFieldsToKafkaJson(layout: Layout, row: number): unknown {
+  const { problems } = layout.tape
+  const hasOnlyOmissions =
+    problems.length > 0 &&
+    problems.every(({ code, child, severity }) => code === 'left-out' || (!child && !isBroken(severity)))
+  return hasOnlyOmissions ? dropOmitted(layout, row, writeRow(layout, row)) : rowToKafkaJson(layout, row)
+}
+
+/** Deletes the defaults and the empty content that stand for omitted fields. */
+function dropOmitted(layout: Layout, row: number, json: unknown): unknown {
+  const children = childRows(layout.tape, row)
+  const { struct } = layout.shape(row)
+  if (Array.isArray(json)) {
+    const elements = children.filter((child) => layout.shape(child).role === 'element')
+    return json.map((element, i) => dropOmitted(layout, elements[i]!, element))
+  }
+  if (!struct || !isObject(json)) return json
+  const rowOfKey = new Map(children.map((child) => [layout.shape(child).field?.key, child]))
+  const isTagged = (key: string): boolean => struct.tagged.some((field) => field.key === key)
+  const known = Object.entries(json).flatMap(([key, value]) => {
+    const child = rowOfKey.get(key)
+    if (child === undefined) return isTagged(key) ? [[key, value]] : []
+    return findPartialContent(layout.tape, child) ? [] : [[key, dropOmitted(layout, child, value)]]
+  })
+  return Object.fromEntries(known)
+}
+
+function writeRow(layout: Layout, row: number): unknown {
   const { tape } = layout
   const { role, field, struct, within } = tape.shape(row)
-  if (within) return layout.children(row).map((element) => rowToKafkaJson(layout, element))
+  if (within) return layout.children(row).map((element) => writeRow(layout, element))
   if (struct && (role === 'group' || role === 'root')) return writeStruct(struct, structValue(tape, row), '')
   if (!field || (role !== 'field' && role !== 'element')) return undefined
   const type = role === 'element' && field.type.kind === 'array' ? field.type.element : field.type

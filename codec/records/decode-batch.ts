@@ -10,7 +10,7 @@ import { laterProblems } from './later-records.ts'
 import { oddEncodings } from './odd-encodings.ts'
 import { checkCount, MIN_RECORD_BYTES, addRecordRows } from './read-records.ts'
 import * as S from './shapes.ts'
-import { BATCH_HEADER, CRC_START } from './value.ts'
+import { BATCH_HEADER, CRC_START, LOG_OVERHEAD, MAGIC_OFFSET } from './value.ts'
 
 /** The offset of the record count in the header. */
 const COUNT_OFFSET = BATCH_HEADER - 4
@@ -72,10 +72,12 @@ const FIELD_SIZES = S.BATCH_FIELDS.map((field) => field.end - field.start)
 /** The number of header fields that fit completely in `length` bytes. */
 const fieldsWithin = (length: number): number => S.BATCH_FIELDS.filter(({ end }) => end <= length).length
 
-/** Opens the batch and adds the complete fields of its header. */
+/** Opens the batch and adds the complete fields of its header. Without its magic, only those that every format has are known. */
 function readHeader(tape: Tape, base: number, start: number, end: number): number {
-  const batch = tape.open(base + S.BATCH, start)
-  const sizes = end - start < BATCH_HEADER ? FIELD_SIZES.slice(0, fieldsWithin(end - start)) : FIELD_SIZES
+  const hasMagic = end - start > MAGIC_OFFSET
+  const batch = tape.open(base + (hasMagic ? S.BATCH : S.BATCH_WITHOUT_MAGIC), start)
+  const known = hasMagic ? end - start : Math.min(end - start, LOG_OVERHEAD)
+  const sizes = known < BATCH_HEADER ? FIELD_SIZES.slice(0, fieldsWithin(known)) : FIELD_SIZES
   tape.leaves(base + S.BATCH_FIELDS[0]!.shape, start, sizes)
   return batch
 }

@@ -1,5 +1,6 @@
 /** Reads one entry of a message set, the format of magic 0 and 1, onto a tape. */
 import { int32At } from '../bytes/numbers.ts'
+import { addStartRow } from '../layout/partial-content.ts'
 import type { ProblemCode } from '../layout/problem.ts'
 import type { Tape } from '../layout/tape.ts'
 import { codecOf, compressionOf } from './compression/codecs.ts'
@@ -11,6 +12,8 @@ interface Entry {
   /** The first shape of messages on this tape. */
   readonly base: number
   readonly end: number
+  /** Where it would end if it were whole. */
+  readonly declaredEnd: number
   /** Whether the entry is complete. If it is truncated, its end is not noted as a problem again. */
   readonly whole: boolean
 }
@@ -27,10 +30,10 @@ export function readLegacyMessage(
   whole = true,
   inside = false,
 ): void {
-  const entry = { tape, base: tape.use(M.MESSAGE_SHAPES), end, whole }
+  const declaredEnd = start + LOG_OVERHEAD + int32At(tape.bytes, start + 8)
+  const entry = { tape, base: tape.use(M.MESSAGE_SHAPES), end, declaredEnd, whole }
   const message = tape.open(entry.base + M.MESSAGE[magic]!, start)
   const read = readFields(entry, start, magic, inside)
-  // An entry that is truncated has at least its first fields, because its magic is known.
   const reached = tape.end(tape.length - 1)
   if (reached < end) {
     if (read && whole)
@@ -68,8 +71,8 @@ function readFields(entry: Entry, start: number, magic: number, inside: boolean)
 }
 
 /**
- * Reads a length and its content. Returns where the content ends, -1 if it cannot be read. If `keepsPartial`, the content gets
- * a row even if it is truncated.
+ * Reads a length and its content. Returns where the content ends, -1 if it cannot be read. Truncated content that
+ * `isCompressed` keeps its shape, so that it can be opened as far as it goes.
  */
 function readContent(
   entry: Entry,
@@ -77,9 +80,9 @@ function readContent(
   lead: number,
   content: number,
   none: number,
-  keepsPartial = false,
+  isCompressed = false,
 ): number {
-  const { tape, base, end, whole } = entry
+  const { tape, base, end, declaredEnd, whole } = entry
   const broken = (code: ProblemCode, expected: number, actual: number): -1 => {
     const child = M.MESSAGE_SHAPES[lead]!
     if (whole) tape.note({ code, severity: 'error', start: at, end, row: tape.openRow(), child, expected, actual })
@@ -94,9 +97,10 @@ function readContent(
   }
   if (length < 0) return broken('negative-length', -1, length)
   if (length > end - from) {
-    if (whole || !keepsPartial) return broken('length-exceeds', end - from, length)
+    if (whole || (!isCompressed && length > declaredEnd - from)) return broken('length-exceeds', end - from, length)
     tape.leaf(base + lead, at, from)
-    tape.leaf(base + content, from, end)
+    if (isCompressed) tape.leaf(base + content, from, end)
+    else addStartRow(tape, M.MESSAGE_SHAPES[content]!, from, end)
     return -1
   }
   tape.leaf(base + lead, at, from)

@@ -1,4 +1,5 @@
 /** Reads one record (KIP-82, KIP-98) onto a tape. This is the hottest loop of the codec, so it makes no objects. */
+import { addStartRow } from '../layout/partial-content.ts'
 import type { ProblemCode } from '../layout/problem.ts'
 import type { Tape } from '../layout/tape.ts'
 import * as S from './shapes.ts'
@@ -8,6 +9,9 @@ let after = 0
 
 /** Whether the input ends inside the record. Then a truncated field is not reported separately. */
 let isTruncated = false
+
+/** Where the record would end if it were whole. */
+let declaredEnd = 0
 
 /** A zigzag varint of at most five bytes before `end`; sets `after`. */
 function varint(bytes: Uint8Array, at: number, end: number): number {
@@ -75,7 +79,8 @@ export function readRecord(tape: Tape, base: number, start: number, limit: numbe
     })
     return -1
   }
-  const end = isTruncated ? limit : body + length
+  declaredEnd = body + length
+  const end = isTruncated ? limit : declaredEnd
   const row = tape.open(base + S.RECORD, start)
   tape.leaf(base + S.LENGTH, start, body)
   const reached = readBody(tape, base, body, end)
@@ -90,8 +95,8 @@ export function readRecord(tape: Tape, base: number, start: number, limit: numbe
         expected: reached - body,
         actual: length,
       })
-    const from = tape.end(tape.length - 1)
-    tape.leaf(base + S.UNDECODED, from, end)
+    const last = tape.length - 1
+    if (!tape.shape(last).startOf) tape.leaf(base + S.UNDECODED, tape.end(last), end)
   }
   tape.close(row, end)
   return end
@@ -157,8 +162,12 @@ function readContent(
       none >= 0 ? -1 : 0,
       length,
     )
-  if (length > end - from) return broken(tape, 'length-exceeds', lead, at, end, end - from, length)
+  if (length > declaredEnd - from) return broken(tape, 'length-exceeds', lead, at, end, end - from, length)
   tape.leaf(base + lead, at, from)
+  if (length > end - from) {
+    addStartRow(tape, S.RECORD_SHAPES[content]!, from, end)
+    return -1
+  }
   tape.leaf(base + content, from, from + length)
   return from + length
 }

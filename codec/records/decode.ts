@@ -3,6 +3,7 @@ import { int32At } from '../bytes/numbers.ts'
 import type { Severity } from '../layout/problem.ts'
 import type { NotedProblem, Tape } from '../layout/tape.ts'
 import { MAX_PROBLEMS_PER_CODE } from '../layout/tape.ts'
+import { lacksEnd } from '../layout/wholeness.ts'
 import { crcProblem } from './crc-problem.ts'
 import { readBatch, readTruncatedBatch } from './decode-batch.ts'
 import { readLegacyMessage } from './decode-message.ts'
@@ -65,11 +66,12 @@ function readEntry(context: SetContext, start: number): number {
   const { tape, base, end, wrapperMagic } = context
   const { bytes } = tape
   const remaining = end - start
-  if (remaining < LOG_OVERHEAD) return readTruncatedEntry(context, start, 2, LOG_OVERHEAD)
+  const usualMagic = wrapperMagic ?? 2
+  if (remaining < LOG_OVERHEAD) return readTruncatedEntry(context, start, usualMagic, LOG_OVERHEAD)
   if (wrapperMagic === undefined && isZero(bytes, start, end)) return padding(context, start)
   const size = LOG_OVERHEAD + int32At(bytes, start + 8)
   const showsMagic = remaining > MAGIC_OFFSET
-  const magic = showsMagic ? (bytes[start + MAGIC_OFFSET]! << 24) >> 24 : 2
+  const magic = showsMagic ? (bytes[start + MAGIC_OFFSET]! << 24) >> 24 : usualMagic
   // If the format is unknown or the magic is missing, the size is compared with that of the shortest format.
   const minSize = showsMagic && magic === 2 ? BATCH_HEADER : (MESSAGE_HEAD[magic] ?? MESSAGE_HEAD[0]!) + 8
   if (size < minSize) {
@@ -145,10 +147,9 @@ function padding({ tape, base, end }: SetContext, start: number): number {
 function findMessageCrcProblems(tape: Tape, first: number, last: number): NotedProblem[] {
   const found: NotedProblem[] = []
   for (let row = first; row < last && found.length < MAX_PROBLEMS_PER_CODE; row = tape.subtreeEnd(row)) {
-    if (tape.shape(row).role !== 'message') continue
+    if (tape.shape(row).role !== 'message' || lacksEnd(tape, row)) continue
     const start = tape.start(row)
     const end = tape.end(row)
-    if (end - start < LOG_OVERHEAD + int32At(tape.bytes, start + 8)) continue
     const wrong = crcProblem(tape, row + 1 + CRC_INDEX, start, end, tape.bytes[start + MAGIC_OFFSET])
     if (wrong) found.push(wrong)
   }

@@ -70,7 +70,10 @@ function layOutContent(layout: Layout, holder: CompressedRecords, content: Decom
   const compressed = layout.bytes.subarray(layout.start(holder.row), layout.end(holder.row))
   const kind = stopsEarly ? identifyStream(compressed, holder.codec, holder.magic) : undefined
   const labelsOf = ({ length }: Uint8Array) =>
-    [`${holder.codec}, ${formatCompressedSizes(size, length)}`, 'decompressed'] as const
+    [
+      `${holder.codec}, ${isPartial ? 'truncated: ' : ''}${formatCompressedSizes(size, length)}`,
+      'decompressed',
+    ] as const
   // Raw snappy has no signature, so its decoder gets a few meaningless bytes out of another format.
   return contentLayout(
     layout,

@@ -2,8 +2,9 @@
 import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
 import { isMeasure } from '../layout/shape.ts'
+import { lacksEnd } from '../layout/wholeness.ts'
 import { childRows } from '../message/value.ts'
-import { batchValue, isBatchComplete, messageFields, messageValue, recordValues } from './batch-values.ts'
+import { batchValue, messageFields, messageValue, recordValues } from './batch-values.ts'
 import { codecStartingAt, isCodec } from './compression/codecs.ts'
 import { loadCodec } from './decompress.ts'
 import { findCompressedRecords } from './find-compressed.ts'
@@ -41,7 +42,7 @@ export function openLoadedBatches(layout: Layout, row = 0): RecordBatch[] {
     if (isMeasure(role) || role === 'padding') continue
     const isEntry = role === 'batch' || role === 'message'
     if (!isEntry) throw unreadable(layout, child)
-    if (isBatchComplete(layout, child)) batches.push(openEntry(layout, child))
+    if (!lacksEnd(layout.tape, child)) batches.push(openEntry(layout, child))
   }
   return batches
 }

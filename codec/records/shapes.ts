@@ -98,6 +98,9 @@ export const UNDECODED = leftOver('undecoded', 'bytes', 'undecoded', 'undecoded'
 /** Zeros at the end of a log file that was created in its full size. */
 export const PADDING = leftOver('padding', 'zeros', 'padding', 'padding', 'padding')
 
+/** A batch or message that is truncated before its magic, which says what it is. */
+export const BATCH_WITHOUT_MAGIC = add({ ...shapes[BATCH]!, type: 'truncated' })
+
 export const RECORD_SHAPES: readonly NodeShape[] = shapes
 /** The root of a record set that is not in a message. */
 export const RECORDS_ROOT = add({

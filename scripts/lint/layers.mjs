@@ -80,6 +80,7 @@ const DIAGNOSE_LAYERS = [
   'root-cause.ts',
   'diagnose.ts',
   'diagnostic.ts',
+  'truncation.ts',
   'wording',
   'assessment.ts',
   'assess-frame.ts',

@@ -3,7 +3,8 @@
  * one. Bytes that fit nothing get `UNRECOGNISED_FORMAT`, unless a right size, a request header or their connection shows
  * that they are a frame.
  */
-import { int32At } from '../../bytes/numbers.ts'
+import { int16At, int32At } from '../../bytes/numbers.ts'
+import { MAX_FRAME_BYTES } from '../../layout/problem.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { MAX_SMALL_NUMBER, MIN_UNSIZED_BYTES } from '../../input/proof/proof.ts'
 import { startsShiftedBatch } from '../hypotheses/batch-fields.ts'
@@ -102,11 +103,26 @@ function asOtherProtocol(bytes: Uint8Array, chosen: Chosen, value: Candidate | u
 /** What the user chose or the bytes state, so that nothing needs to be compared. */
 function asStated(bytes: Uint8Array, chosen: Chosen): Recognised | undefined {
   if (isCompleteSpec(chosen)) return { spec: chosen, sure: true, candidates: [] }
+  if (endsInChosenHeader(bytes, chosen))
+    return { spec: { ...chosen, format: 'size+header+body', side: 'request' }, sure: true, candidates: [] }
   if (chosen.format !== undefined || chosen.apiKey !== undefined) return undefined
   const format = ownFormat(bytes)
   if (format) return { spec: { format }, sure: true, candidates: [] }
   if (chosen.side === 'response' || !isOfUnknownApi(bytes)) return undefined
   return { spec: { format: 'size+header+body', side: 'request' }, sure: true, candidates: [] }
+}
+
+/** From the size to the length of the client id. */
+const REQUEST_HEAD_BYTES = 14
+
+/** Whether a size is followed by the chosen API and version, and the bytes end too early for a client id to confirm that. */
+function endsInChosenHeader(bytes: Uint8Array, { format, side, apiKey = 0, version }: Chosen): boolean {
+  if (format !== undefined || side === 'response' || version === undefined || bytes.length < 8) return false
+  const [size, named] = [int32At(bytes, 0), int32At(bytes, 4)]
+  const headerEnd = REQUEST_HEAD_BYTES + (bytes.length < REQUEST_HEAD_BYTES ? 1 : int16At(bytes, 12))
+  const isTruncated = bytes.length < headerEnd && headerEnd - 4 <= size && size <= MAX_FRAME_BYTES
+  // Zeros begin too many bodies to name Produce v0.
+  return isTruncated && named !== 0 && named === ((apiKey << 16) | version)
 }
 
 /** So few bytes fit dozens of structures. */

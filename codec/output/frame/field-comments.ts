@@ -36,6 +36,7 @@ function describeValue(layout: Layout, row: number, showSecrets: boolean): strin
   const { text, look, encoding } = labelValue(layout, row, showSecrets)
   const { code, notation, secret } = layout.shape(row)
   const content = layout.content(row)
+  if (!layout.isWhole(row)) return text
   if (content) {
     const isText = /string|text/i.test(code) || printable(content.subarray(0, SAMPLE_BYTES), true) !== null
     // Hex would only repeat the line.

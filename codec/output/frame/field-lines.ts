@@ -47,7 +47,8 @@ export function* listLeaves(layout: Layout, range: Range = { start: 0, end: Infi
   for (const path of allPaths(layout)) {
     row++
     const [start, end] = [Math.max(layout.start(row), range.start), Math.min(layout.end(row), range.end)]
-    if (layout.isLeaf(row) && start < end) yield { row, path, start, end }
+    if (layout.isLeaf(row) && start < end)
+      yield { row, path: layout.shape(row).startOf ? layout.fieldPath(row) : path, start, end }
   }
 }
 

@@ -86,11 +86,12 @@ const inElement = (part: FramePart, element: number | undefined): FramePart =>
 function restOf(layout: Layout, list: number, first: number, last: number, count: number): FramePart {
   const [start, end] = [layout.start(first), layout.end(last)]
   const { region } = layout.shape(first)
-  const value = formatQuantity(end - start, 'byte')
+  const isWhole = layout.isWhole(list)
+  const value = formatQuantity(end - start, 'byte') + (isWhole ? '' : ', truncated')
   return {
     row: first,
     path: layout.path(list),
-    name: `${String(count)} more`,
+    name: isWhole ? `${String(count)} more` : 'more',
     region,
     start,
     content: start,
@@ -131,7 +132,7 @@ const MEASURES = new Set<string>([...COUNTS, 'measure', 'compactMeasure', 'tagCo
 
 /** The count of a list has the name of the list, and so have elements that are numbers. */
 function nameOf(layout: Layout, row: number): string {
-  const { role, label, name } = layout.shape(row)
+  const { role, label, name } = layout.shape(row).startOf ?? layout.shape(row)
   if (role === 'tagCount') return 'tags'
   if (name === 'length') return layout.name(layout.parent(row))
   if (role === 'element') return `${layout.name(layout.parent(row))}[${String(layout.indexOf(row))}]`

@@ -7,6 +7,7 @@ import type { Layout } from '../../layout/layout.ts'
 import { MASK } from '../../layout/secrets.ts'
 import type { NodeShape } from '../../layout/shape.ts'
 import type { Value } from '../../schema/types.ts'
+import { formatPartialValue } from './partial-value.ts'
 import { summarizeRow } from './row-summary.ts'
 
 export interface ShownValue {
@@ -24,6 +25,8 @@ const NO_VALUE: ShownValue = { text: '', look: 'none' }
 /** The value of a row; a secret is masked unless `showSecrets` is set. */
 export function formatValue(layout: Layout, row: number, showSecrets = false): ShownValue {
   const shape = layout.shape(row)
+  const partial = formatPartialValue(layout, row, { showSecrets, formatText: formatStart, maxHexBytes: MAX_HEX_BYTES })
+  if (partial !== undefined) return { text: partial, look: shape.startOf ? 'plain' : 'count' }
   if (shape.secret === true && !showSecrets && layout.end(row) > layout.start(row)) return { text: MASK, look: 'plain' }
   if (shape.role === 'undecoded' || shape.role === 'opaque' || isOpened(layout, row))
     return {
@@ -46,6 +49,12 @@ export function formatValue(layout: Layout, row: number, showSecrets = false): S
     default:
       return { text: bytesText(content), look: content.length === 0 ? 'count' : 'plain' }
   }
+}
+
+/** The start of a truncated text. An ellipsis follows it, so it needs none of its own. */
+function formatStart(bytes: Uint8Array): string | null {
+  const text = printable(bytes.subarray(0, MAX_CHARACTERS), true)
+  return text ? quotedText(text) : null
 }
 
 /** Whether the rows below show what the bytes of this one hold. */

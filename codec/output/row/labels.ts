@@ -29,6 +29,9 @@ export function formatNotation(layout: Layout, row: number, showSecrets = false)
 /** A null key or value has no length row of its own: its only bytes are this length. */
 export const NULL_LENGTH = 'length -1'
 
+/** Also behind the count of a truncated value. */
+const QUOTED_JSON = /^(?:\d+ of \d+ bytes: )?"[[{].*\\"/
+
 /** The value of a row with its unit and encoding. */
 export function labelValue(layout: Layout, row: number, showSecrets = false): ValueLabel {
   const shown = formatValue(layout, row, showSecrets)
@@ -45,7 +48,7 @@ export function labelValue(layout: Layout, row: number, showSecrets = false): Va
       return { text: formatQuantity(length, /count/i.test(role) ? 'element' : 'byte'), look: 'count', encoding }
   }
   // JSON is easier to read without a second layer of quotes.
-  if (/^"[[{].*\\"/.test(shown.text))
+  if (QUOTED_JSON.test(shown.text))
     return { ...shown, text: shown.text.replace(/\\(["\\])|"/g, (_, escaped?: string) => escaped ?? '') }
   return shown.look === 'plain' ? { ...shown, encoding } : shown
 }

@@ -140,6 +140,8 @@ function wrappedOffset(layout: Layout, offset: bigint): string | undefined {
   const { origin } = layout
   const wrapper = origin?.layout.parent(origin.row) ?? -1
   if (!origin || origin.layout.shape(wrapper).role !== 'message') return undefined
+  // The last message is missing.
+  if (!layout.isWhole(0)) return undefined
   const outer = siblingValue(origin.layout, wrapper, 'offset')
   const last = layout.children(0).findLast((row) => layout.shape(row).role === 'message')
   const lastOffset = last === undefined ? undefined : siblingValue(layout, last, 'offset')

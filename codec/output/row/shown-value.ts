@@ -6,12 +6,14 @@ import type { Layout } from '../../layout/layout.ts'
 import { contentStart } from '../../layout/read-value.ts'
 import { hexPairs, MASK, overlaps } from '../../layout/secrets.ts'
 import { BYTES_CODES } from '../../layout/shape.ts'
-import { valueText } from './value-text.ts'
+import { partialText, valueText } from './value-text.ts'
 
 /** Empty for groups. */
 export function shownValue(layout: Layout, row: number, showSecrets: boolean): string {
   const shape = layout.shape(row)
   if (shape.code === 'none' || (shape.role === 'group' && shape.name === 'body')) return ''
+  const partial = partialText(layout, row, showSecrets)
+  if (partial !== undefined) return partial
   const value = showSecrets && shape.secret === true ? layout.value(row) : undefined
   if (typeof value === 'string') return quotedText(value)
   if (value instanceof Uint8Array) return `${value.length} bytes: ${hexEncode(value, ' ')}`

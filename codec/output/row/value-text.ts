@@ -6,8 +6,9 @@ import { contentStart } from '../../layout/read-value.ts'
 import { MASK } from '../../layout/secrets.ts'
 import { BYTES_CODES } from '../../layout/shape.ts'
 import type { Value } from '../../schema/types.ts'
-import { signedText } from './format-value.ts'
+import { printable, signedText } from './format-value.ts'
 import { meaningOf, meaningOfValue } from './meaning.ts'
+import { formatPartialValue } from './partial-value.ts'
 import { summarizeRow } from './row-summary.ts'
 import { valueMeaningOf } from './value-meaning.ts'
 
@@ -18,6 +19,8 @@ const MAX_HEX_BYTES = 32
 export function valueText(layout: Layout, row: number): string {
   const shape = layout.shape(row)
   if (shape.code === 'none') return ''
+  const partial = partialText(layout, row)
+  if (partial !== undefined) return partial
   const summary = shape.secret === true ? undefined : summarizeRow(layout, row)
   if (summary !== undefined) return summary
   // Bytes are only read, so they are not copied.
@@ -36,6 +39,15 @@ export function valueText(layout: Layout, row: number): string {
     default:
       return value === null ? 'null' : scalarText(layout, row, value)
   }
+}
+
+/** The start of a truncated value, with all its text; undefined for other rows. */
+export const partialText = (layout: Layout, row: number, showSecrets = false): string | undefined =>
+  formatPartialValue(layout, row, { showSecrets, formatText, maxHexBytes: MAX_HEX_BYTES })
+
+function formatText(bytes: Uint8Array): string | null {
+  const text = printable(bytes, true)
+  return text ? quotedText(text) : null
 }
 
 function scalarText(layout: Layout, row: number, value: Value | undefined): string {
@@ -81,6 +93,7 @@ export function lengthText(layout: Layout, row: number): string | undefined {
     return shape.words?.startsWith('message') === true ? 'int32 len=-1' : 'varint len=-1'
   if (shape.role === 'compactCount' || shape.role === 'compactMeasure')
     return `uvarint ${Number(layout.value(row)) + 1}`
+  if (!layout.isWhole(row)) return undefined
   const length = layout.end(row) - contentStart(shape, layout.bytes, start)
   switch (shape.code) {
     case 'string':

@@ -1,0 +1,129 @@
+/** What the commands and the library make of a value inside which the input ends. */
+import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
+import { describe, expect, it } from 'vitest'
+import { applyEdit, decodeFrame, encodeFrame, hexDecode, hexEncode } from '../../../codec/index.ts'
+import { findLeak, MESSAGE_KINDS, plantRecord, RECORD_KINDS } from '../../../codec/testdata/planted-secrets.ts'
+import { runWith } from '../../testing/fake-io.ts'
+
+const read = (name: string) => readFileSync(`codec/testdata/truncated/${name}`, 'utf8')
+const CUT_IN_VALUE = read('cut-in-value.hex')
+const CUT_BYTES = hexDecode(CUT_IN_VALUE.replace(/\s/g, ''))!
+const RECORD = 'body.TopicData[0].PartitionData[0].Records.batch[0].records[0]'
+const START = String.raw`41 of 268 bytes: "{\"item\":\"lantern\",\"note\":\"fragile`
+
+const decodeJson = async (input: string, ...options: string[]) =>
+  JSON.parse((await runWith(['decode', '-f', 'json', ...options], input)).out).frames[0]
+
+const DELETE_GROUPS = encodeFrame({
+  side: 'request',
+  apiKey: 42,
+  version: 2,
+  header: { correlationId: 7, clientId: 'admin' },
+  body: { groupsNames: ['billing', 'größe'] },
+})
+
+describe('a value that is truncated', () => {
+  it('shows its start, with both lengths', async () => {
+    const { out, status } = await runWith(['decode'], CUT_IN_VALUE)
+    expect(out).toContain(`+-- value bytes = ${START}`)
+    expect(out).toContain('+-- valueLength varint = 268')
+    expect(out).toContain('+-- Records compact_nullable_records = 117 of 345 bytes')
+    expect(out).not.toContain('undecoded')
+    expect(status).toBe(1)
+    expect((await runWith(['decode', '-f', 'hex'], CUT_IN_VALUE)).out).toContain(`${RECORD}.value bytes = ${START}`)
+  })
+
+  it('is named like its element, and loses no more than half a character', async () => {
+    const { out } = await runWith(['decode', '-f', 'hex'], hexEncode(DELETE_GROUPS.subarray(0, -3)))
+    expect(out).toContain('body.GroupsNames[1] compact_string = 5 of 7 bytes: "grö"…')
+  })
+
+  it('is undecoded bytes in JSON, which say what they begin', async () => {
+    const { nodes, body, problems } = await decodeJson(CUT_IN_VALUE)
+    const node = (path: string) => nodes.find((one: { path: string }) => one.path === path)
+    expect(body).toBeNull()
+    expect(node(`${RECORD}.value`)).toBeUndefined()
+    expect(node(`${RECORD}.undecoded`)).toMatchObject({ complete: false, startOf: `${RECORD}.value` })
+    expect(node('body.TopicData[0].PartitionData[0].Records')).toMatchObject({ complete: false, value: null })
+    expect(node(`${RECORD}.key`)).not.toHaveProperty('complete')
+    expect(problems.map(({ code }: { code: string }) => code)).toEqual([
+      'size-mismatch',
+      'length-exceeds',
+      'partial-batch',
+    ])
+  })
+
+  it('cannot be edited', async () => {
+    const layout = decodeFrame(CUT_BYTES)
+    for (const name of ['value', 'undecoded'])
+      await expect(
+        applyEdit(layout, { op: 'set', path: `${RECORD}.${name}`, value: Uint8Array.of(1) }),
+      ).rejects.toThrow(`${RECORD}.value`)
+  })
+
+  it('stays truncated by as much if another field is edited', async () => {
+    const layout = decodeFrame(CUT_BYTES)
+    const edited = await applyEdit(layout, { op: 'set', path: `${RECORD}.key`, value: Uint8Array.of(1), follow: true })
+    expect((await runWith(['decode'], hexEncode(edited))).out).toContain(START)
+    expect(new DataView(edited.buffer, edited.byteOffset).getInt32(0) + 4 - edited.length).toBe(391 - 160)
+  })
+
+  it.each([
+    ['attributes', 1],
+    ['magic', 1],
+  ])('keeps its records as they are if the batch gets other %s', async (name, value) => {
+    const path = RECORD.replace('records[0]', name)
+    const edited = await applyEdit(decodeFrame(CUT_BYTES), { op: 'set', path, value, follow: true })
+    expect(edited.filter((byte, at) => byte !== CUT_BYTES[at])).toEqual(Uint8Array.of(value))
+  })
+
+  it('is not assumed after a length that no frame of this size can hold', async () => {
+    const broken = DELETE_GROUPS.with(-9, 0x7f)
+    expect((await runWith(['decode'], hexEncode(broken))).out).toContain('+-- undecoded bytes = 9 bytes')
+  })
+
+  const SECRET = 'GjQqWwXxZzJgQvWjXqZw'
+  const planted = [
+    ...Object.entries(MESSAGE_KINDS).map(
+      ([kind, plant]) => [kind, async () => Promise.resolve(plant(SECRET))] as const,
+    ),
+    ...Object.entries(RECORD_KINDS).map(
+      ([kind, plant]) => [kind, () => plantRecord('Produce', plant(SECRET), 0, 2)] as const,
+    ),
+  ]
+
+  it.each(planted)('is masked if it is a secret: %s', async (_, plant) => {
+    const bytes = Buffer.concat((await plant()).frames)
+    for (const length of [4, 11, SECRET.length - 1]) {
+      const input = hexEncode(bytes.subarray(0, bytes.lastIndexOf(SECRET) + length))
+      for (const command of ['decode', 'decode -f json', 'decode -f hex', 'decode -f markdown', 'picture'])
+        expect(findLeak((await runWith(command.split(' '), input)).out, SECRET), `${command} ${input}`).toBeUndefined()
+      expect((await runWith(['decode', '--show-secrets'], input)).out).toMatch(/= \d+ of \d+ bytes: /)
+    }
+  })
+})
+
+describe('a frame with a gap', () => {
+  it('has no body in JSON, but a header', async () => {
+    expect(await decodeJson(read('commit-gap.txt'))).toMatchObject({ header: { correlationId: 9 }, body: null })
+  })
+
+  it('is compared with no release', async () => {
+    const { out } = await runWith(['decode'], read('api-versions-gap.txt'))
+    expect(out).toContain('ApiVersions response')
+    expect(out).not.toMatch(/Not announced|Kafka release|Looks like|undefined/)
+  })
+})
+
+describe('a logged frame without its records', () => {
+  const LOG = gunzipSync(readFileSync('codec/testdata/logs/omitted-records.log.gz')).toString()
+  const LINE = LOG.split('\n').find((line) => /Received FETCH.*correlationId=11,.*373/.test(line))!
+
+  it('has all other fields in JSON, and no empty records in their place', async () => {
+    const { frames } = JSON.parse((await runWith(['decode', '-f', 'json'], LINE)).out)
+    const { body } = frames.find(({ problems }: { problems: { code: string }[] }) => problems[0]?.code === 'left-out')
+    expect(body.responses[0].partitions[0]).toMatchObject({ partitionIndex: 1, highWatermark: 68 })
+    expect(body.responses[0].partitions[0]).not.toHaveProperty('records')
+  })
+})
