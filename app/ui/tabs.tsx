@@ -9,6 +9,8 @@ interface Tab<Id extends string> {
   readonly count?: number | undefined
   /** Says that something is wrong behind the tab. */
   readonly mark?: 'warning' | 'error' | undefined
+  /** What the mark of an error stands for, if not `Malformed`. */
+  readonly errorLabel?: string | undefined
 }
 
 interface TabsProps<Id extends string> {
@@ -33,13 +35,13 @@ export function Tabs<Id extends string>({ className, label, panel, tabs, value, 
   }
   return (
     <div className={className} role="tablist" aria-label={label} onKeyDown={onKeyDown}>
-      {tabs.map(({ id, title, count, mark }) => (
+      {tabs.map(({ id, title, count, mark, errorLabel = 'Malformed' }) => (
         <button
           key={id}
           type="button"
           role="tab"
           aria-selected={id === value}
-          aria-description={mark && (mark === 'error' ? 'Malformed' : 'Has a warning')}
+          aria-description={mark && (mark === 'error' ? errorLabel : 'Has a warning')}
           data-mark={mark}
           aria-controls={panel}
           tabIndex={id === value ? 0 : -1}

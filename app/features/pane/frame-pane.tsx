@@ -123,9 +123,10 @@ export function FramePane(props: FramePaneProps) {
     if (hasTree && findSelected() !== Number(tab)) selectionStore.getState().clear()
     onCurrent?.(Number(tab))
   }
-  const tabs = frames.map(({ name, mismatches, verdict: { level } }, index) => ({
+  const tabs = frames.map(({ name, mismatches, verdict: { level, shortTitle } }, index) => ({
     id: String(index),
     title: name,
+    errorLabel: shortTitle,
     mark: level !== 'ok' && ((isBoth && !mismatches) || (!isBoth && index !== current)) ? level : undefined,
   }))
   // In Both, show the other side's verdict if that has a problem and this side has none.

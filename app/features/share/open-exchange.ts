@@ -8,6 +8,8 @@ import {
   hasHeader,
   headerVersionOf,
   isFramed,
+  isOnlyTruncated,
+  type Layout,
   responseSpec,
   type Side,
   specLabel,
@@ -40,9 +42,12 @@ const asWhole = (frame: DocumentSource): DocumentSource => ({
   spec: { ...frame.spec, format: 'size+header+body' },
 })
 
-/** Whether a frame is whole, or lacks only its size or its header too. Gaps would move if those were added. */
+/** Whether a frame has its size and header, or can get them. The size of one that lacks bytes is not known. */
 export const isOpenable = (frame: DocumentSource): boolean =>
-  isWholeFrame(frame) || (isFramed(frame.spec) && !frame.spec.holes && isWholeFrame(asWhole(frame)))
+  isWholeFrame(frame) || (isFramed(frame.spec) && isWholeFrame(asWhole(frame)) && !lacksBytes(frame))
+
+const lacksBytes = ({ bytes, spec, layout }: DocumentSource & { readonly layout?: Layout }): boolean =>
+  spec.holes !== undefined || isOnlyTruncated(layout ?? decodeAs(bytes, spec))
 
 /** The frame with the size and the header that it lacks. A new header has the correlation id of `partner`, or 0. */
 export function completeFrame(frame: DocumentSource, partner?: DocumentSource): WholeFrame | undefined {

@@ -206,7 +206,7 @@ export function FrameComparison({ inspectorContainer, comparison, ...documents }
           className="error-note"
           onClick={() => selectionStore.getState().select(departure.side, departure.path, 'inspector')}
         >
-          <b>{withFieldNames(formatDeparture(departure), a[0]!, b[0]!)}</b>{' '}
+          <b>{withFieldNames(formatDeparture(departure, mistakes[0]!.truncated), a[0]!, b[0]!)}</b>{' '}
           {!isMistakeTold && (
             <span className="compare-mistake">{withFieldNames(describeMistake(mistakes[0]!), a[0]!, b[0]!)}</span>
           )}

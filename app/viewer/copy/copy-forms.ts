@@ -12,6 +12,7 @@ import {
   type ByteForm,
   type FrameSpec,
   type Layout,
+  type Problem,
 } from '../../../codec/index.ts'
 import type { SelectedPart } from './frame-part.ts'
 import type { OfferedPart } from './list-parts.ts'
@@ -62,13 +63,12 @@ function rowOf({ row }: SelectedPart, what: string): number {
   return row
 }
 
-/** The Kafka JSON of a row; undefined if some of it could not be decoded. */
+/** The Kafka JSON of a row; undefined if some of it could not be decoded, such as a string that is not UTF-8. */
 function jsonOf(layout: Layout, row: number): unknown {
-  const isWhole = !layout.problems.some(
-    ({ start }) => row >= 0 && start >= layout.start(row) && start <= layout.end(row),
-  )
+  const isLossy = ({ code, start }: Problem): boolean =>
+    code === 'bad-utf8' && start >= layout.start(row) && start < layout.end(row)
   try {
-    return row < 0 || !isWhole ? undefined : rowToKafkaJson(layout, row)
+    return row < 0 || layout.problems.some(isLossy) ? undefined : rowToKafkaJson(layout, row)
   } catch {
     return undefined
   }

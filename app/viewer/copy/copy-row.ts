@@ -12,10 +12,10 @@ export interface RowCopy {
   readonly copyTo: (data: DataTransfer) => void
 }
 
-/** Lists what can be copied from a row. A masked secret offers only its path, and a group has no value. */
+/** Lists what can be copied from a row. A masked secret offers only its path, and a group or a truncated field has no value. */
 export function rowCopies(layout: Layout, row: number, showSecrets: boolean): RowCopy[] {
   const isMasked = !showSecrets && secretsIn(layout, row).length > 0
-  const hasValue = Boolean(layout.content(row)) || layout.value(row) !== undefined
+  const hasValue = layout.isWhole(row) && (Boolean(layout.content(row)) || layout.value(row) !== undefined)
   const bytes = layout.bytes.subarray(layout.start(row), layout.end(row))
   const offer = (name: RowCopy['name'], getText: () => string): RowCopy => {
     const take = (): string => {
@@ -31,7 +31,7 @@ export function rowCopies(layout: Layout, row: number, showSecrets: boolean): Ro
     }
   }
   return [
-    offer('path', () => layout.path(row)),
+    offer('path', () => layout.fieldPath(row)),
     ...(isMasked || !hasValue
       ? []
       : [offer('value', () => formatNotation(layout, row, showSecrets) ?? valueToCopy(layout, row))]),

@@ -9,7 +9,9 @@ import {
   type Diagnostic,
   formatProblem,
   formatQuantity,
+  hasSize,
   isNested,
+  isOnlyTruncated,
   isRefusalInLaterLayout,
   rankEntries,
   type ResponseMismatch,
@@ -159,10 +161,13 @@ function withCaveat(verdict: Headline, caveat: string | undefined): Headline {
   }
 }
 
+const isTruncation = ({ fault }: Headline): boolean => fault?.parts?.[0]?.isTruncation === true
+
 /** Moves the cause of a malformed frame from the verdict's title to its mistakes, so that it is said once. */
 function withMistakes(verdict: Headline, isGuess: boolean): Headline {
   const { level, fault, fix } = verdict
   if (level !== 'error' || !fault) return verdict
+  if (isTruncation(verdict)) return { ...verdict, mistakes: fault.parts, title: 'Truncated.', shortTitle: 'Truncated' }
   const explained = fault.parts?.map((one) => (isGuess ? asGuess(one) : one))
   const mistakes = explained ?? [{ ...fault, range: undefined }]
   const isCounted = fix !== undefined && explained?.every(({ hedge }) => !hedge)
@@ -185,9 +190,6 @@ function withNestedMistakes(verdict: Headline, isGuess: boolean): Headline | und
     mistakes: isGuess ? mistakes.map(asGuess) : mistakes,
   }
 }
-
-const isOnlyTruncated = ({ layout: { problems } }: JudgedState): boolean =>
-  problems.some(({ severity }) => severity === 'incomplete') && problems.every(({ severity }) => severity !== 'error')
 
 /** Bytes that only the text lacks are no mistake in the frame. */
 function judgeTruncated({ spec, layout }: JudgedState, isGuess: boolean): Headline {
@@ -238,8 +240,10 @@ function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
     const typing = { repaired: repairedBytes.get(state.bytes), typed: typedBytes.get(state.bytes) }
     const found = judge(state, { diagnosis, isGuess, openVersions, isFound: diagnoses === 'always', ...typing })
     const isAsPasted = state.bytes === document.original.bytes
-    if (lacksEnd && isAsPasted && isOnlyTruncated(state)) return judgeTruncated(state, isGuess === true)
-    if (isPending && found.level === 'error' && !found.fix) return SEARCHING
+    if (lacksEnd && isAsPasted && isOnlyTruncated(state.layout)) return judgeTruncated(state, isGuess === true)
+    // Without a size, a wrong length looks like truncation until its fix is found.
+    const isSurelyTruncated = isTruncation(found) && hasSize(state.spec)
+    if (isPending && found.level === 'error' && !found.fix && !isSurelyTruncated) return SEARCHING
     const isUnsure = isGuess === true || caveat !== undefined
     // While a value is typed, its warnings come and go, and causes above the tree would move it.
     const told = (isAsPasted && withNestedMistakes(found, isUnsure)) || withMistakes(found, isUnsure)

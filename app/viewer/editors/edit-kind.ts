@@ -81,7 +81,8 @@ interface EditorOptions {
 /** Whether and how a row is edited, in every view. */
 export function editorOf(layout: Layout, row: number, path: string, options: EditorOptions): RowEditor {
   const { secretsShown, isReadOnly, isWrong, isList } = options
-  const kind = isReadOnly || layout.subject.fixed ? null : isList ? 'list' : rowEditKind(layout, row, path, isWrong)
+  const isFixed = isReadOnly === true || layout.subject.fixed !== undefined || !layout.isWhole(row)
+  const kind = isFixed ? null : isList ? 'list' : rowEditKind(layout, row, path, isWrong)
   const isMasked = !secretsShown && showsSecret(layout, row)
   const isEditable = isMasked ? isTyped(kind) : kind !== null
   return { kind, isMasked, isEditable, isTypable: isEditable && kind !== 'null' }

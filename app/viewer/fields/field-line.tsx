@@ -191,7 +191,7 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
   const { ruleMarks } = useShownBytes()
   const { commands, isReadOnly } = context
   const { layout, row, path, start, content, end } = cell
-  const { role, region } = layout.shape(row)
+  const { role, region, startOf } = layout.shape(row)
   const { opens, closes } = bracketsOf(cell, line)
   const secrets = context.secretsOf(layout)
   const isMasked = !cell.isSummary && overlaps(secrets, start, end)
@@ -218,7 +218,7 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
     mismatched: ruleMarks?.some((mark) => path === mark.path || path === `${mark.path}.length`) === true,
     marked: line.marked?.has(row) === true,
     truncated: isTruncated,
-    unread: role === 'undecoded',
+    unread: role === 'undecoded' && !startOf,
   }
   const isEditable = cell.kind !== null && !isReadOnly
   const [lengthHex, contentHex] = [hex(start, content), hex(content, end)]

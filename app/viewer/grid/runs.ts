@@ -47,7 +47,7 @@ export function runsOfRows(layout: Layout, columns: Columns, firstRow: number, l
     const start = layout.start(leaf)
     const end = layout.end(leaf)
     if (start > at) push(at, start, -1, 'undecoded')
-    if (layout.shape(leaf).role === 'undecoded') push(start, end, leaf, 'undecoded')
+    if (layout.shape(leaf).role === 'undecoded' && !layout.shape(leaf).startOf) push(start, end, leaf, 'undecoded')
     else {
       const content = start + prefixLength(layout, leaf)
       if (content > start && content > from) push(start, content, leaf, 'prefix')

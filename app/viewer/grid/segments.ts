@@ -27,7 +27,7 @@ function listSegments(layout: Layout): readonly RegionSegment[] {
     if (!layout.isLeaf(row)) continue
     const shape = layout.shape(row)
     add(at, layout.start(row), null, all)
-    add(layout.start(row), layout.end(row), shape.role === 'undecoded' ? null : shape.region, all)
+    add(layout.start(row), layout.end(row), shape.role === 'undecoded' && !shape.startOf ? null : shape.region, all)
     at = Math.max(at, layout.end(row))
   }
   add(at, layout.bytes.length, null, all)

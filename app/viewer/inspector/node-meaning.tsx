@@ -70,7 +70,8 @@ const MAX_CHECKED_BYTES = 64
 
 /** The content of a row that no type, format or text explains; undefined for any other row. */
 function findUnknownBytes(layout: Layout, row: number): Uint8Array | undefined {
-  const { role, code } = layout.shape(row)
+  const { role, code, startOf } = layout.shape(row)
+  if (startOf) return undefined
   if (role === 'undecoded') return layout.bytes.subarray(layout.start(row), layout.end(row))
   if (!BYTES_CODES.has(code) || !layout.isLeaf(row) || role === 'padding' || isCompressed(layout, row)) return undefined
   const content = layout.content(row)

@@ -55,7 +55,7 @@ export function listOf(flat: FlatTree, entry: number): GrowingList | undefined {
   if (flat.absent(entry)) return undefined
   const [layout, row, path] = [flat.layoutOf(entry), flat.row(entry), flat.path(entry)]
   const shape = layout.shape(row)
-  if (UNREAD.has(layout.shape(layout.subtreeEnd(row) - 1).role)) return undefined
+  if (!layout.isWhole(row) || UNREAD.has(layout.shape(layout.subtreeEnd(row) - 1).role)) return undefined
   if (isRecords(shape) && isMessageSet(layout, row)) return { path: `${path}.message`, noun: 'message' }
   const last = flat.isCompact && isRecords(shape) ? layout.children(row).at(-1) : undefined
   if (last !== undefined && layout.shape(last).role === 'batch')

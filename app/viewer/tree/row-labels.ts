@@ -10,6 +10,7 @@ const BATCH_HEADER_SIZE = 61
 /** The name of a row without its index. It is the same for all rows of a shape. */
 export function baseName(layout: Layout, row: number, isCompact: boolean): string {
   const shape = layout.shape(row)
+  if (shape.startOf) return shape.startOf.role === 'element' ? `[${layout.indexOf(row)}]` : layout.name(row)
   if (isCompact && isFrameGroup(shape) && layout.row('header') >= 0) return 'Size and header'
   if (shape.role === 'element') return ''
   return isCompact && isHeaderCount(shape) ? 'headers' : (shape.label ?? shape.name)
@@ -59,9 +60,8 @@ export function rowType(flat: FlatTree, entry: number): string {
   if (isHeaderCount(shape)) return formatQuantity(Number(flat.layoutOf(entry).value(flat.row(entry))), 'header')
   if (role === 'batch' && rowSize(flat, entry) >= BATCH_HEADER_SIZE) return `${BATCH_HEADER_SIZE}-byte header`
   const isSized = isFrameGroup(shape) || isHeaderGroup(shape) || ['record', 'recordHeader', 'message'].includes(role)
-  return isSized || (role === 'element' && flat.expanded(entry) === false)
-    ? formatQuantity(rowSize(flat, entry), 'byte')
-    : labelType(shape)
+  if (!isSized && (role !== 'element' || flat.expanded(entry) !== false)) return labelType(shape)
+  return flat.layoutOf(entry).isWhole(flat.row(entry)) ? formatQuantity(rowSize(flat, entry), 'byte') : 'incomplete'
 }
 
 /** Whether the row has no value, so that its type can be as long as the name of a struct. */

@@ -52,6 +52,7 @@ function listScalars(layout: Layout, row: number, showSecrets: boolean): Piece[]
   for (let child = row + 1; child < end && pieces.length <= MAX_SCALARS; child = layout.subtreeEnd(child))
     if (layout.shape(child).role === 'element')
       pieces.push({ text: pieces.length < MAX_SCALARS ? labelValue(layout, child, showSecrets).text : '…', row: child })
+  if (!layout.isWhole(row)) pieces.push({ text: 'the rest is missing' })
   return [{ text: '[' }, ...separate(pieces, ', '), { text: ']' }]
 }
 
@@ -77,7 +78,7 @@ export function summarize(flat: FlatTree, entry: number, showSecrets: boolean, t
       .map((at) => ({ name: layout.name(at), value: piecesOf(at) }))
       .filter(({ value }) => joinPieces(value) !== '')
   const keyAndValue = (at: number): number[] =>
-    layout.children(at).filter((child) => /^(key|value)$/.test(layout.shape(child).name))
+    layout.children(at).filter((child) => /^(key|value)$/.test(layout.name(child)))
   const pair = (at: number): SummaryPart => ({ value: separate(keyAndValue(at).flatMap(piecesOf), ' = ') })
 
   if (flat.isSizeAndHeader(entry)) return named(SIZE_AND_HEADER_PATHS.map((path) => layout.row(path)))
@@ -204,7 +205,8 @@ function Compression({ flat, entry }: RowSummaryProps): ReactElement | null {
   if (row < 0) return null
   const [path, attributes] = [layout.path(row), Number(layout.value(row))]
   const options = compressionsFor(2).map(({ id, name }) => ({ value: id, label: id === 0 ? 'no compression' : name }))
-  if (layout.subject.fixed) return <code>{options.find(({ value }) => value === (attributes & 7))?.label}</code>
+  if (layout.subject.fixed || !layout.isWhole(flat.row(entry)))
+    return <code>{options.find(({ value }) => value === (attributes & 7))?.label}</code>
   return (
     <span className="row-editor" onClick={stopPropagation} onDoubleClick={stopPropagation}>
       <Choice

@@ -60,6 +60,7 @@ export function extentStep({ layout, row }: DerivationInput): DerivationStep | u
   const size = formatQuantity(layout.end(row) - layout.start(row), 'byte')
   if (words === 'undecoded.other') return { about: size, text: 'in which no batch with a valid CRC begins.' }
   if (words === 'undecoded.unknown') return { about: size, text: 'were not decoded, because their format is unknown.' }
+  if (words === 'undecoded.start') return { about: size, text: 'are all that the input has of this field.' }
   if (role === 'undecoded') return { about: size, text: 'were not decoded because of the error before them.' }
   if (role === 'padding') return { about: size, text: 'of zero padding, to the end of the record set.' }
   if (role === 'opaqueMessage') return { about: size, text: 'in an unknown record format.' }
