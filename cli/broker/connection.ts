@@ -5,6 +5,7 @@ import {
   apiName,
   decodeFrame,
   encodeFrame,
+  findExcessFields,
   findOwnVersion,
   formatSize,
   getApi,
@@ -183,7 +184,11 @@ export class BrokerConnection {
   async #callAt<Body>(apiKey: number, version: number, body: StructValue, signal: AbortSignal): Promise<Body> {
     const header = { correlationId: this.#correlationId++, clientId: 'wirescope' }
     const received = await this.exchange(encodeFrame({ side: 'request', apiKey, version, header, body }), signal)
-    const response = partOf(decodeFrame(received!.bytes, { side: 'response', apiKey, version }), 'body')
+    const spec = { format: 'size+header+body', side: 'response', apiKey, version } as const
+    const excess = findExcessFields(received!.bytes, spec)
+    if (excess !== undefined)
+      throw new SendError('bad-response', `The ${apiName(apiKey)} response of ${this.address} has ${excess}.`)
+    const response = partOf(decodeFrame(received!.bytes, spec), 'body')
     if (response === undefined)
       throw new SendError('bad-response', `${this.address} sent a malformed ${apiName(apiKey)} response.`)
     return response as Body

@@ -9,6 +9,7 @@ import {
   statesDoubt,
   ERROR,
   errorName,
+  findExcessFields,
   findField,
   findMisrouting,
   findSendRefusal,
@@ -180,6 +181,8 @@ export class Sender {
     if (SASL_FRAME.fits(request.bytes))
       return { outcome: 'response', response: { ...received, spec: TOKEN_SPEC }, message: `${responded}.` }
     const spec = responseSpec(request.subject, received.bytes)
+    const excess = findExcessFields(received.bytes, spec)
+    if (excess !== undefined) return { outcome: 'bad-response', message: `${responded} with ${excess}.` }
     const layout = decodeAs(received.bytes, spec)
     const error = findField(layout, /errorcode$/i, (code) => code !== 0)
     const withError = error < 0 ? '' : ` with ${errorName(Number(layout.value(error)))}`

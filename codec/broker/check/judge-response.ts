@@ -15,6 +15,7 @@ import type { Field } from '../../rules/field.ts'
 import { contentOf } from '../../rules/response/breach.ts'
 import { fieldAt } from '../../rules/response/check-response.ts'
 import { decodeRequest } from '../send/policy.ts'
+import { findExcessFields } from '../send/response-limit.ts'
 import type { KnownLog } from './known-log.ts'
 import { Fault } from './outcomes.ts'
 import type { SentRequest } from './requests.ts'
@@ -66,6 +67,12 @@ const keyOf = (apiKey: number, { code, path }: Entry): string =>
 export async function judgeResponse(response: Uint8Array, sent: SentRequest, own: OwnRecords): Promise<JudgedResponse> {
   const request = decodeRequest(sent.bytes)
   const spec = responseSpec(sent, response)
+  const excess = findExcessFields(response, spec)
+  if (excess !== undefined) {
+    const exchange = { request: sent.bytes, response, owner: sent.apiKey === API.Fetch ? 'unknown' : 'own' } as const
+    const malformed = new Fault(`The ${sent.name} response has ${excess}.`, { exchange })
+    return { body: fieldAt(decodeAs(new Uint8Array(), spec), 'body'), exchange, malformed, objections: [] }
+  }
   const diagnosis = diagnose(response, { ...spec, requestLayout: request })
   const [layout, ...decompressed] = await openAllCompressed(diagnosis.layout)
   const entries = rankEntries(assessFrame(diagnosis, { decompressed, request })).filter(isDeviation)
