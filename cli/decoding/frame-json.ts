@@ -2,6 +2,7 @@
 import type { Foreign, Layout, Problem, Range, Explanation } from '../../codec/index.ts'
 import {
   allPaths,
+  crc32c,
   EncodeError,
   entriesOf,
   explanationTitle,
@@ -70,7 +71,8 @@ function describeFrame(
   const { bytes, diagnosis, spaces, found } = frame
   const { layout, explanations } = diagnosis
   const secretsIn = (space: Layout): readonly Range[] => (showSecrets ? [] : findSecrets(space, spaces))
-  if (diagnosis.foreign) return { ...foreignJson(frame, diagnosis.foreign), hex: maskHex(bytes, secretsIn(layout)) }
+  const secrets = secretsIn(layout)
+  if (diagnosis.foreign) return { ...foreignJson(frame, diagnosis.foreign), hex: maskHex(bytes, secrets) }
   const { apiKey, version, headerVersion, side, schema } = layout.subject
   const isFrame = layout.subject.kind === 'frame'
   const hasHeader = isFrame && layout.subject.hasHeader !== false
@@ -87,8 +89,9 @@ function describeFrame(
     confidence: found.sure && !found.isTextGuessed && !isGuessedPart ? 'certain' : 'could be',
     ...(found.line !== undefined && { line: found.line }),
     ...(found.printed && { record: printedToJson(found.printed, showSecrets) }),
-    hex: maskHex(bytes, secretsIn(layout)),
-    ...parts(layout, secretsIn(layout)),
+    hex: maskHex(bytes, secrets),
+    hexCrc: crc32c(maskBytes(bytes, secrets)),
+    ...parts(layout, secrets),
     nodes: found.printed?.record[found.printed.part] === null ? [] : guard(nodesOf(spaces, secretsIn)),
     problems: guard(problemsOf(frame)),
     rootCause: cause

@@ -12,15 +12,18 @@ import {
   readSections,
 } from '../../codec/index.ts'
 import { SECTION_LENGTH } from '../input/open-file.ts'
+import { isObject, type JsonObject } from './json-object.ts'
 import { ListedFrames } from './listed-frames.ts'
 
-interface Paired {
+interface Described {
   /** The same for a request and its response: their connection, if it is known, and the correlation id. */
   readonly exchange?: string
+  /** The user's schema that it was decoded with. */
+  readonly schemaFile?: string
 }
 
 /** One message to encode. The options must give the values that are missing here. */
-export interface BodyDocument extends Paired {
+export interface BodyDocument extends Described {
   readonly kind: 'body'
   readonly body: unknown
   readonly header?: unknown
@@ -29,16 +32,21 @@ export interface BodyDocument extends Paired {
   readonly side?: Side
   /** The bytes that `decode` read the body from. */
   readonly hex?: string
-  /** The rows that it printed for them. */
-  readonly nodes?: readonly unknown[]
+  /** The CRC-32C, the rows and the problems that it printed for them. */
+  readonly hexCrc?: number
+  readonly nodes?: readonly JsonObject[]
+  readonly problems?: readonly JsonObject[]
 }
 
 /** A frame that is already encoded. */
-export interface LoggedDocument extends LoggedFrame, Paired {
+export interface LoggedDocument extends LoggedFrame, Described {
   readonly kind: 'logged'
   /** Why the bytes are not those that were sent. */
   readonly warning?: string
-  readonly isIncomplete?: boolean
+  /** What it lacks, as a clause. */
+  readonly missing?: string
+  /** Whether the schema of `schemaFile` was not given, so that its fields are unknown. */
+  readonly lacksSchema?: boolean
   /** False for a SASL token, and for the parts of a log directory. */
   readonly isMessage?: boolean
   readonly lacksSize?: boolean
@@ -47,8 +55,6 @@ export interface LoggedDocument extends LoggedFrame, Paired {
   /** The other properties of its line that do not agree with the bytes. */
   readonly unread?: readonly string[]
 }
-
-export type JsonObject = Readonly<Record<string, unknown>>
 
 export type Document = BodyDocument | LoggedDocument
 
@@ -147,7 +153,7 @@ function framesIn(json: unknown, listed: ListedFrames): Document[] {
   if (!isObject(json)) return [{ kind: 'body', body: json }]
   if (Array.isArray(json.frames)) return json.frames.flatMap((one) => framesIn(one, listed))
   if ('dir' in json && 'hex' in json && !('body' in json)) return [listed.read(json)]
-  const { apiKey, version, side, header, body, hex, nodes } = json
+  const { apiKey, version, side, header, body, hex, hexCrc, nodes, problems, schemaFile } = json
   const isFrame = 'header' in json && 'body' in json
   if (!isFrame) return [{ kind: 'body', body: json }]
   return [
@@ -155,7 +161,10 @@ function framesIn(json: unknown, listed: ListedFrames): Document[] {
       kind: 'body',
       body,
       ...(typeof hex === 'string' && { hex }),
-      ...(Array.isArray(nodes) && { nodes }),
+      ...(typeof hexCrc === 'number' && { hexCrc }),
+      ...(Array.isArray(nodes) && { nodes: nodes.filter(isObject) }),
+      ...(Array.isArray(problems) && { problems: problems.filter(isObject) }),
+      ...(typeof schemaFile === 'string' && { schemaFile }),
       ...(isObject(header) && { header, exchange: String(header.correlationId) }),
       ...(typeof apiKey === 'number' && { apiKey }),
       ...(typeof version === 'number' && { version }),
@@ -163,6 +172,3 @@ function framesIn(json: unknown, listed: ListedFrames): Document[] {
     },
   ]
 }
-
-export const isObject = (value: unknown): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)

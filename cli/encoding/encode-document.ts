@@ -19,7 +19,7 @@ import {
 import { findApi, checkVersion } from '../process/arguments.ts'
 import { UsageError } from '../process/command.ts'
 import type { BodyDocument } from './documents.ts'
-import { isObject } from './documents.ts'
+import { isObject } from './json-object.ts'
 import { parseFrameHex } from './listed-frames.ts'
 
 export const LAYOUTS = ['size+header+body', 'header+body', 'body'] as const

@@ -1,12 +1,14 @@
 /** Encodes the documents of one input as the options say, and tells what it did not write as asked. */
-import { API, EncodeError, getApi, setBounded } from '../../codec/index.ts'
+import { API, EncodeError, getApi, InputError, setBounded } from '../../codec/index.ts'
 import { findApi } from '../process/arguments.ts'
 import { UsageError } from '../process/command.ts'
 import type { Io } from '../process/io.ts'
 import type { BodyDocument, Document, LoggedDocument } from './documents.ts'
-import { findNodeConflict } from './edited-nodes.ts'
 import { type Encoded, encodeDocument, type EncodeOptions } from './encode-document.ts'
 import { MASKED_WARNING } from './listed-frames.ts'
+import { findGap, findMissingInDecoded, refuseTruncated } from './missing-bytes.ts'
+import { checkSchema, lacksSchema } from './named-schema.ts'
+import { decodeHex, findNodeConflict, hasNodes, isHexEdited, isInHex, isNewlyBroken } from './recorded-hex.ts'
 import { rewriteFrame } from './rewrite-frame.ts'
 
 export class FrameEncoder {
@@ -53,7 +55,8 @@ export class FrameEncoder {
 
   #findRequest(response: Document): LoggedDocument | undefined {
     const request = this.#requests.get(response)
-    if (request?.kind !== 'body') return request
+    if (request?.kind !== 'body') return request?.missing === undefined && !request?.lacksSchema ? request : undefined
+    if (findMissingInDecoded(request) !== undefined || lacksSchema(request)) return undefined
     const { apiKey = -1, version = -1 } = request
     const own = attemptEncoding(request, {})
     return own instanceof EncodeError
@@ -69,11 +72,16 @@ export class FrameEncoder {
     return frame
   }
 
-  /** A frame is converted from its own version, unless its body was edited to fit only the wanted one. */
   async #encodeBody(document: BodyDocument, label: string): Promise<Encoded> {
-    const conflict = await findNodeConflict(document)
-    if (conflict)
-      this.note(`${label}: ${conflict}. Edits to "hex" and "nodes" are not applied; edit "header" or "body".`)
+    checkBody(document, label)
+    const frame = await this.#encodeFields(document, label)
+    const edit = (await findNodeConflict(document)) ?? findHexEdit(document, frame)
+    if (edit) this.note(`${label}: ${edit}. Edits to "hex" and "nodes" are not applied; edit "header" or "body".`)
+    return frame
+  }
+
+  /** A frame is converted from its own version, unless its body was edited to fit only the wanted one. */
+  async #encodeFields(document: BodyDocument, label: string): Promise<Encoded> {
     const { options } = this
     const { apiKey, side, version } = document
     const isFrame = apiKey !== undefined && side !== undefined && version !== undefined
@@ -88,6 +96,7 @@ export class FrameEncoder {
   }
 
   #rewrite(document: LoggedDocument, label: string): Promise<Encoded> {
+    if (document.missing !== undefined) throw refuseTruncated(label, document.missing)
     if (document.warning !== undefined) this.note(`${label} ${document.warning}`)
     for (const path of document.leftOut)
       this.note(`The log leaves out the records at ${path} (${document.side}): an empty batch is there instead.`)
@@ -101,7 +110,34 @@ export class FrameEncoder {
   }
 }
 
-function attemptEncoding(document: BodyDocument, options: EncodeOptions): Encoded | EncodeError {
+/** Throws InputError unless `body` is all of the frame, and the schema that gave it is in use. */
+export function checkBody(document: BodyDocument, label: string): void {
+  // Only the right schema shows where the fields end.
+  if (document.body !== null && findGap(document) === undefined) checkSchema(document, label)
+  const missing = findMissingInDecoded(document)
+  if (missing !== undefined) throw refuseTruncated(label, missing)
+  if (document.body === null && document.hex !== undefined)
+    throw new InputError(
+      `${label} has no "body": it is malformed, or not a whole message. "wirescope frames --format jsonl" keeps the bytes of any frame.`,
+    )
+}
+
+/** A clause, if `hex` has other bytes than the fields and can be the one that was edited. */
+function findHexEdit(document: BodyDocument, written: Encoded): string | undefined {
+  const { hex, hexCrc, apiKey, side, version } = document
+  const isEdited = isHexEdited(document)
+  const isIntact = hexCrc !== undefined && !isEdited
+  if (hex === undefined || isIntact || isInHex(written.bytes, document)) return undefined
+  // The nodes agree with it, or their conflict would be named.
+  const layout = !isEdited && hasNodes(document) ? decodeHex(document) : undefined
+  if (layout && !isNewlyBroken(layout, document)) return undefined
+  const isFrame = apiKey !== undefined && side !== undefined && version !== undefined
+  const own = isFrame ? attemptEncoding(document, { version }) : written
+  if (!(own instanceof EncodeError) && isInHex(own.bytes, document)) return undefined
+  return isEdited ? '"hex" was edited' : '"hex" differs from "header" and "body"'
+}
+
+export function attemptEncoding(document: BodyDocument, options: EncodeOptions): Encoded | EncodeError {
   try {
     return encodeDocument(document, options)
   } catch (error) {

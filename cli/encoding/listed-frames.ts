@@ -1,6 +1,10 @@
 /** Reads the lines of `wirescope frames --format jsonl`, and finds what was edited in them. */
-import { clientIdInHeader, getApi, hexDecode, InputError, int32At, uint16At } from '../../codec/index.ts'
-import type { JsonObject, LoggedDocument } from './documents.ts'
+import { clientIdInHeader, getApi, InputError, int32At, uint16At } from '../../codec/index.ts'
+import type { LoggedDocument } from './documents.ts'
+import type { JsonObject } from './json-object.ts'
+import { findMissingInListed } from './missing-bytes.ts'
+import { lacksSchema } from './named-schema.ts'
+import { bytesOfHex } from './recorded-hex.ts'
 import { isWellFormed } from './rewrite-frame.ts'
 
 export const MASKED_WARNING =
@@ -9,9 +13,8 @@ export const MASKED_WARNING =
 /** API key, version and correlation id. */
 const REQUEST_HEAD = 8
 
-/** A masked byte becomes an asterisk. */
 export function parseFrameHex(hex: unknown): Uint8Array {
-  const bytes = typeof hex === 'string' ? hexDecode(hex.replaceAll('**', '2a')) : null
+  const bytes = typeof hex === 'string' ? bytesOfHex(hex) : null
   if (!bytes) throw new InputError('The "hex" of a frame must be pairs of hexadecimal digits.')
   return bytes
 }
@@ -23,7 +26,10 @@ export class ListedFrames {
   /** Throws InputError. */
   read(line: JsonObject): LoggedDocument {
     const key = JSON.stringify([line.stream, line.correlationId])
-    const frame = { ...readLine(line), exchange: key }
+    const listed = readLine(line, key)
+    const frame = lacksSchema(listed) ? { ...listed, lacksSchema: true } : listed
+    const missing = findMissingInListed(frame, line)
+    if (missing !== undefined) return { ...frame, missing }
     if (frame.isMessage === false) return frame
     if (frame.side === 'request') {
       const request = withRequestEdits(frame, line)
@@ -34,7 +40,7 @@ export class ListedFrames {
     this.#edited.delete(key)
     if (request?.editedVersion === frame.version)
       return { ...frame, version: request.version, editedVersion: frame.version }
-    const wasWellFormed = 'problems' in line && !hasProblems(line) && frame.warning === undefined
+    const wasWellFormed = 'problems' in line && !hasProblems(line) && frame.warning === undefined && !frame.lacksSchema
     const unread = listEdited(line, { correlationId: int32At(headerOf(frame), 0) })
     return {
       ...frame,
@@ -43,13 +49,17 @@ export class ListedFrames {
   }
 }
 
-function readLine({ dir, apiKey, apiName, version, correlationId, hex, complete }: JsonObject): LoggedDocument {
+function readLine(
+  { dir, apiKey, apiName, version, correlationId, hex, schemaFile }: JsonObject,
+  exchange: string,
+): LoggedDocument {
   const bytes = parseFrameHex(hex)
   // Where the correlation id would be without a size.
   const at = dir === 'response' ? 0 : 4
   const hasSize = int32At(bytes, 0) === bytes.length - 4 || int32At(bytes, at + 4) === correlationId
   return {
     kind: 'logged',
+    exchange,
     side: dir === 'response' ? dir : 'request',
     apiKey: toNumber(apiKey),
     version: toNumber(version),
@@ -57,7 +67,7 @@ function readLine({ dir, apiKey, apiName, version, correlationId, hex, complete 
     leftOut: [],
     isMessage: dir !== null && apiName !== 'SaslRawToken',
     lacksSize: !hasSize && int32At(bytes, at) === correlationId,
-    ...(complete === false && { isIncomplete: true, warning: 'is incomplete: only its captured bytes are written.' }),
+    ...(typeof schemaFile === 'string' && { schemaFile }),
     ...(String(hex).includes('*') && { warning: MASKED_WARNING }),
   }
 }
@@ -71,7 +81,7 @@ const headerOf = ({ bytes, lacksSize }: LoggedDocument): Uint8Array => bytes.sub
 
 function withRequestEdits(frame: LoggedDocument, line: JsonObject): LoggedDocument {
   const header = headerOf(frame)
-  if (header.length < REQUEST_HEAD || frame.isIncomplete === true) return frame
+  if (header.length < REQUEST_HEAD) return frame
   const [apiKey, version] = [uint16At(header, 0), uint16At(header, 2)]
   if (!getApi(apiKey)) return frame
   const clientId = clientIdInHeader(header, 0, header.length) ?? ''
@@ -84,6 +94,4 @@ function withRequestEdits(frame: LoggedDocument, line: JsonObject): LoggedDocume
 }
 
 const listEdited = (line: JsonObject, recorded: JsonObject): string[] =>
-  line.complete === false
-    ? []
-    : Object.keys(recorded).filter((key) => key in line && String(line[key]) !== String(recorded[key]))
+  Object.keys(recorded).filter((key) => key in line && String(line[key]) !== String(recorded[key]))

@@ -9,20 +9,25 @@ import {
   type FoundFrame,
   hasTrait,
   InputError,
+  type InputForm,
   isBroken,
   isInputProblem,
   parseInput,
+  partOf,
   plainBytes,
   sameBytes,
   textInBytes,
+  UNRECOGNISED_FORMAT,
 } from '../../codec/index.ts'
 import { fileArgument, findApi, textOption } from '../process/arguments.ts'
 import { type Arguments, UsageError } from '../process/command.ts'
 import { formOptions, readFrames } from '../decoding/read-frames.ts'
-import { type BodyDocument, readJsonDocuments, Utf8Check } from './documents.ts'
-import { findNodeConflict } from './edited-nodes.ts'
-import { describeUnread } from './frame-encoder.ts'
+import { type BodyDocument, type Document, readJsonDocuments, Utf8Check } from './documents.ts'
+import { attemptEncoding, checkBody, describeUnread } from './frame-encoder.ts'
 import { parseFrameHex } from './listed-frames.ts'
+import { ENDS_EARLY, findGap, isCut, refuseTruncated } from './missing-bytes.ts'
+import { lacksSchema } from './named-schema.ts'
+import { findNodeConflict, isHexEdited, isOriginal } from './recorded-hex.ts'
 import { encodeDocument, type EncodeOptions } from './encode-document.ts'
 import { readEncodeOptions } from './encode-options.ts'
 import type { Inputs } from '../input/read-inputs.ts'
@@ -69,7 +74,7 @@ export async function readRequests(args: Arguments, io: Io): Promise<InputReques
   const frames =
     text !== undefined && hasBodies(text, options)
       ? encodeBodies(text, options, io, utf8)
-      : findRequests(bytes, inputs, args, options, io)
+      : findRequests(bytes, decoded, inputs, args, options, io)
   const requests: InputRequest[] = []
   let responses = 0
   for await (const frame of frames)
@@ -152,25 +157,52 @@ function asRecorded(bytes: Uint8Array, { api, version, clientId, correlationId }
 }
 
 async function* encodeBodies(text: string, options: EncodeOptions, io: Io, utf8: Utf8Check): AsyncGenerator<Frame> {
+  let number = 0
   for await (const { documents } of readJsonDocuments(Readable.from([text]), utf8))
     for (const document of documents) {
+      const label = `Nothing was sent. Frame ${++number}`
+      const isAlone = number === 1 && documents.length === 1
       if (document.side === 'response') yield 'response'
-      else if (document.kind === 'body') yield { bytes: await encodeRequest(document, options, io) }
+      else if (!isAlone && isUnrecognised(document)) throw refuseTail(label)
+      else if (document.kind === 'body') yield { bytes: await encodeRequest(document, options, label, io) }
+      else if (document.missing !== undefined) throw refuseTruncated(label, document.missing)
       else if (document.warning === undefined && document.leftOut.length === 0)
         yield { bytes: asRecorded(document.bytes, options) }
       else throw new InputError(NOT_WHOLE)
     }
 }
 
-/** The JSON of `decode` has a frame twice. Its `hex` is exact, so that is sent unless header or body say otherwise. */
-async function encodeRequest(document: BodyDocument, options: EncodeOptions, io: Io): Promise<Uint8Array> {
+/** The JSON does not say whether a gap comes before such bytes. */
+const isUnrecognised = (document: Document): boolean =>
+  document.kind === 'body' &&
+  document.problems?.some(({ code, path }) => code === 'not-recognised' && path === '') === true
+
+const refuseTail = (label: string): InputError =>
+  new InputError(`${label} is not recognised, and may be the end of a truncated frame. Leave it out.`)
+
+/** The JSON of `decode` has a frame twice. Its `hex` is exact, so that is sent unless header or body were edited. */
+async function encodeRequest(
+  document: BodyDocument,
+  options: EncodeOptions,
+  label: string,
+  io: Io,
+): Promise<Uint8Array> {
   const original = document.hex === undefined ? undefined : parseFrameHex(document.hex)
-  const conflict = await findNodeConflict(document)
-  if (conflict) io.note(`A request's ${conflict}. Edits to "nodes" are not applied.`)
-  if (original && (document.body === null || (options.api ?? document.apiKey) === undefined)) {
+  const copyHex = (bytes: Uint8Array): Uint8Array => {
+    const gap = findGap(document)
+    if (gap !== undefined) throw refuseTruncated(label, gap)
     if (document.hex?.includes('*')) throw new InputError(NOT_WHOLE)
-    return asRecorded(original, options)
+    return asRecorded(bytes, options)
   }
+  const hasFields = document.body !== null && (options.api ?? document.apiKey) !== undefined
+  if (hasFields || !original) checkBody(document, label)
+  if (original && hasFields && isHexEdited(document) && hasOriginalFields(document)) {
+    io.note('A request\'s "hex" was edited, and is sent in place of its "header" and "body".')
+    return copyHex(original)
+  }
+  const conflict = lacksSchema(document) ? undefined : await findNodeConflict(document)
+  if (conflict) io.note(`A request's ${conflict}. Edits to "nodes" are not applied.`)
+  if (original && !hasFields) return copyHex(original)
   const { bytes, notes = [] } = encodeDocument(document, { ...options, side: 'request', layout: 'size+header+body' })
   for (const text of notes) io.note(text)
   if (!original) return bytes
@@ -180,8 +212,16 @@ async function encodeRequest(document: BodyDocument, options: EncodeOptions, io:
   return bytes
 }
 
+/** Whether header and body still give the bytes that `decode` printed, which can lack the size. */
+function hasOriginalFields(document: BodyDocument): boolean {
+  if (document.apiKey === undefined || document.version === undefined) return false
+  const own = attemptEncoding(document, { side: 'request' })
+  return !(own instanceof EncodeError) && [0, 4].some((start) => isOriginal(own.bytes.subarray(start), document))
+}
+
 async function* findRequests(
   bytes: Uint8Array,
+  text: string | undefined,
   inputs: Inputs,
   args: Arguments,
   options: EncodeOptions,
@@ -194,16 +234,28 @@ async function* findRequests(
   // The options for schemas are about the responses.
   const how = formOptions(args, inputs.names[0], args.values.layout === undefined ? undefined : 'request')
   const { found, frames, progress } = await readFrames({ inputs, content: bytes, ...how }, io)
+  let hasGap: boolean | undefined
   for await (const { index, found: frame } of frames) {
     progress.clear()
+    const label = `Nothing was sent. Frame ${index + 1}`
+    const isTail = frame.spec.format === UNRECOGNISED_FORMAT && (hasGap ??= omitsBytes(text, how.form))
     if (isResponse(frame, found.count === 1)) yield 'response'
     else if (frame.holes.length + frame.leftOut.length > 0)
       throw new InputError(`Nothing was sent: the input leaves out or masks bytes of frame ${index + 1}.`)
+    else if (isTail) throw refuseTail(label)
+    else if (addsSize(options) && isCut(frame.layout) && !partOf(frame.layout, 'body'))
+      throw refuseTruncated(label, ENDS_EARLY)
     else yield { bytes: asRecorded(complete(frame, options), options), connectionId: frame.connection?.id }
   }
   if (found.isIncomplete) throw new InputError('Nothing was sent, because the input could not be read completely.')
   if (found.skipped.length + found.skippedLines > 0)
     io.note('Skipped the text around the bytes; "wirescope decode" lists it.')
+}
+
+/** A gap that begins between two frames is in the `holes` of neither. */
+function omitsBytes(text: string | undefined, form: InputForm | undefined): boolean {
+  const parsed = text === undefined ? undefined : parseInput(text, form && { form })
+  return parsed !== undefined && !isInputProblem(parsed) && parsed.chunks.some(({ holes }) => holes.length > 0)
 }
 
 /** A broken request can look like a broken response. */
@@ -215,12 +267,14 @@ function isResponse({ spec, sure, direction, worst, correlationId = 0 }: FoundFr
   return sure || (!mayBeUnknownApi && !isBroken(worst) && spec.format === 'size+header+body')
 }
 
+const addsSize = ({ layout }: Pick<EncodeOptions, 'layout'>): boolean => layout === 'header+body' || layout === 'body'
+
 /** Adds the size, and the header, only where `--layout` says that they are missing. */
 function complete(
   { bytes, spec: { apiKey, version } }: FoundFrame,
   { layout, clientId = '', correlationId = 0, ...given }: EncodeOptions,
 ): Uint8Array {
-  if (layout !== 'header+body' && layout !== 'body') return bytes
+  if (!addsSize({ layout })) return bytes
   let head = new Uint8Array(4)
   if (layout === 'body') {
     if (given.api === undefined || given.version === undefined)

@@ -19,6 +19,7 @@ import { checkVersion, findApi } from '../process/arguments.ts'
 import { UsageError } from '../process/command.ts'
 import type { LoggedDocument } from './documents.ts'
 import type { Encoded, EncodeOptions } from './encode-document.ts'
+import { refuseWithoutSchema } from './named-schema.ts'
 
 const SIZE_BYTES = 4
 
@@ -34,6 +35,9 @@ export async function rewriteFrame(
   if (api && options.api !== undefined && findApi(options.api).api.apiKey !== apiKey)
     throw new UsageError(`${label} is a ${side} of ${api.name}, which --api cannot change`)
   const version = options.version ?? document.editedVersion ?? document.version
+  // The schema also says where the header ends.
+  const needsFields = version !== document.version || options.layout === 'body'
+  if (document.lacksSchema === true && needsFields) throw refuseWithoutSchema(label, document)
   // Without its request, a response has no known version, so --api and --version only say what it is.
   const isDescribed = apiKey < 0 && options.api !== undefined
   const known = isDescribed ? { ...document, apiKey: findApi(options.api).api.apiKey, version } : document
@@ -48,7 +52,7 @@ export async function rewriteFrame(
   const written = toLayout({ ...frame, bytes }, options.layout, label)
   const hasGainedSize = written.length > bytes.length
   const whole = hasGainedSize ? { ...frame, bytes: written, lacksSize: false } : { ...frame, bytes }
-  return { name, notes, bytes: written, decode: () => decode(whole) }
+  return { name, notes, bytes: written, decode: () => (whole.lacksSchema === true ? undefined : decodeLogged(whole)) }
 }
 
 /** A SASL token has its size. Of a log directory's parts, only batches are known. */
@@ -61,7 +65,7 @@ function decodeOther(bytes: Uint8Array): Layout | undefined {
 const formatOf = ({ lacksSize }: LoggedDocument): 'header+body' | 'size+header+body' =>
   lacksSize === true ? 'header+body' : 'size+header+body'
 
-function decode(frame: LoggedDocument): Layout {
+export function decodeLogged(frame: LoggedDocument): Layout {
   const { bytes, side, apiKey, version } = frame
   const format = formatOf(frame)
   const isKnownResponse = side === 'response' && apiKey >= 0 && version >= 0
@@ -69,7 +73,7 @@ function decode(frame: LoggedDocument): Layout {
 }
 
 export const isWellFormed = (frame: LoggedDocument): boolean =>
-  !decode(frame).problems.some(({ severity }) => isBroken(severity))
+  !decodeLogged(frame).problems.some(({ severity }) => isBroken(severity))
 
 async function convert(
   frame: LoggedDocument,
@@ -81,13 +85,13 @@ async function convert(
   const api = getApi(frame.apiKey)
   if (!api || !inRange(api.versions, frame.version)) throw refusal('its API or version is not known')
   checkVersion(api, version)
-  if (frame.isIncomplete === true || !isWellFormed(frame)) throw refusal('it is incomplete or malformed')
+  if (!isWellFormed(frame)) throw refusal('it is malformed')
   // A broker refuses every version of ApiVersions in the same form.
   const isRefusal = frame.side === 'response' && isVersionRefusal(frame.apiKey, frame.bytes, formatOf(frame))
   if (isRefusal) return { frame, notes: [] }
   await loadCodecs()
   const isAnswer = request?.apiKey === frame.apiKey && request.version === frame.version && isWellFormed(request)
-  const result = convertExactly(decode(frame), version, isAnswer ? decode(request) : undefined)
+  const result = convertExactly(decodeLogged(frame), version, isAnswer ? decodeLogged(request) : undefined)
   const remedy = 'Edit the output of "wirescope decode --format json"'
   if ('lost' in result) throw refusal(`it would lose ${result.lost}. ${remedy}`)
   if ('unknown' in result) throw refusal(`it has no value for ${result.unknown}, which clients need. ${remedy}`)
@@ -102,7 +106,7 @@ async function convert(
   const converted = { ...frame, bytes, version }
   if (frame.side === 'request') {
     const { findNewRejection } = await import('./new-rejection.ts')
-    const broken = findNewRejection(decode(frame), decode(converted))
+    const broken = findNewRejection(decodeLogged(frame), decodeLogged(converted))
     if (broken) throw refusal(`brokers would reject its ${toJsonPath(broken.path)}. ${broken.rule} ${remedy}`)
   }
   return { frame: converted, notes: [...new Set(notes)] }
@@ -114,7 +118,7 @@ async function setHeaderField(
   value: string | number,
   label: string,
 ): Promise<Uint8Array> {
-  const layout = decode(frame)
+  const layout = decodeLogged(frame)
   const path = `header.${field}`
   const row = layout.row(path)
   if (row < 0) throw new InputError(`${label} has no ${field} to change.`)
@@ -125,7 +129,7 @@ function toLayout(frame: LoggedDocument, wanted: EncodeOptions['layout'], label:
   const { bytes, lacksSize = false } = frame
   if (wanted === 'header+body') return bytes.subarray(lacksSize ? 0 : SIZE_BYTES)
   if (wanted === 'body') {
-    const layout = decode(frame)
+    const layout = decodeLogged(frame)
     const body = layout.subject.schema ? layout.row('body') : -1
     if (body < 0) throw new InputError(`${label} has no known header, so its body cannot be found.`)
     return bytes.subarray(layout.start(body))

@@ -7,7 +7,7 @@ const HELLO = '0000000f001200000000000100056865 6c6c6f'
 const SASL = '0000001d00240001000000020003636c690000000c007573657200706135357764'
 const NODE_KEYS = ['space', 'path', 'type', 'start', 'end', 'value']
 const FRAME_KEYS = [
-  ...['side', 'apiKey', 'apiName', 'version', 'headerVersion', 'confidence', 'line', 'hex', 'header', 'body'],
+  ...['side', 'apiKey', 'apiName', 'version', 'headerVersion', 'confidence', 'line', 'hex', 'hexCrc', 'header', 'body'],
   ...['nodes', 'problems', 'rootCause', 'readings'],
 ]
 

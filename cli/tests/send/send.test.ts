@@ -93,6 +93,23 @@ describe('the input', () => {
     expect(broker.received).toEqual([REQUEST, REQUEST])
   })
 
+  it('is the edited hex of decoded JSON, with or without nodes', async () => {
+    const [edited, longer] = ['billong', 'accounting'].map((group) =>
+      requestOf('DescribeGroups', 5, { groups: [group] }),
+    )
+    const frame = JSON.parse(await convert('decode -f jsonl', REQUEST)) as object
+    for (const bytes of [edited!, longer!])
+      for (const rest of [{}, { nodes: undefined }]) {
+        const { notes } = await send(JSON.stringify({ ...frame, ...rest, hex: bytes.toString('hex') }))
+        expect([broker.received.splice(0), notes]).toEqual([[bytes], expect.stringContaining('"hex" was edited')])
+      }
+  })
+
+  it('is the edited body if one replacement has changed the nodes too', async () => {
+    await send((await convert('decode -f jsonl', REQUEST)).replaceAll('billing', 'billong'))
+    expect(broker.received).toEqual([requestOf('DescribeGroups', 5, { groups: ['billong'] })])
+  })
+
   it('keeps its connections apart', async () => {
     const sockets: Socket[] = []
     broker.respond = (socket) => {
