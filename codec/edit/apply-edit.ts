@@ -38,6 +38,7 @@ export interface EditResult {
 export async function editAndReport(original: Layout, edit: Edit): Promise<EditResult> {
   if (original.origin) return editAndReport(original.origin.layout, edit)
   const layout = withRecordsAt(original, edit.path)
+  checkListIsWhole(layout, edit)
   if (!hasConsequences(edit)) return { bytes: await editAnywhere(layout, edit, spliceEdit), dropped: [] }
   await loadCodecsIn(layout)
   const report: EditReport = { dropped: new Set(), filled: [] }
@@ -46,6 +47,15 @@ export async function editAndReport(original: Layout, edit: Edit): Promise<EditR
   const isInsideCompressed = findCompressedRecords(layout, findCompressedAncestor(layout, listed)) !== undefined
   const ordered = isInsideCompressed ? followRecords(layout, listed, bytes) : bytes
   return { bytes: followAborts(layout, listed, ordered), dropped: [...report.dropped], filled: report.filled }
+}
+
+/** The last element of a truncated list lacks fields, which a copy would get as defaults and a move would misalign. */
+function checkListIsWhole(layout: Layout, { op, path }: Edit): void {
+  if (op !== 'insert' && op !== 'move') return
+  const list = nearestRow(layout, op === 'move' ? path.replace(/\[\d+\]$/, '') : path)
+  const isTruncated =
+    list >= 0 && !layout.isWhole(list) && layout.problems.every(({ severity }) => severity !== 'error')
+  if (isTruncated) throw new EncodeError(path, 'a whole list', 'one that is truncated')
 }
 
 /** Makes an edit in bytes that are not compressed. */

@@ -46,10 +46,10 @@ const MAX_TEXT_BYTES = 4096
 
 /**
  * Explains the length prefix of a string or byte array, with hex in backticks. Undefined for rows without a length
- * prefix, and for rows with children.
+ * prefix, for truncated ones, and for rows with children.
  */
 function describeLength(layout: Layout, row: number, isMasked: boolean): string | undefined {
-  const kind = layout.isLeaf(row) ? findLengthKind(layout, row) : undefined
+  const kind = layout.isLeaf(row) && layout.isWhole(row) ? findLengthKind(layout, row) : undefined
   const content = layout.content(row)
   if (kind === undefined || content === undefined) return undefined
   const start = fieldStart(layout, row)

@@ -62,6 +62,13 @@ describe('a value that is truncated', () => {
       ).rejects.toThrow(`${RECORD}.value`)
   })
 
+  it('gets no neighbour, and does not move', async () => {
+    const layout = decodeFrame(DELETE_GROUPS.subarray(0, -3))
+    const path = 'body.GroupsNames'
+    await expect(applyEdit(layout, { op: 'insert', path, follow: true })).rejects.toThrow('truncated')
+    await expect(applyEdit(layout, { op: 'move', path: `${path}[0]`, to: 1 })).rejects.toThrow('truncated')
+  })
+
   it('stays truncated by as much if another field is edited', async () => {
     const layout = decodeFrame(CUT_BYTES)
     const edited = await applyEdit(layout, { op: 'set', path: `${RECORD}.key`, value: Uint8Array.of(1), follow: true })

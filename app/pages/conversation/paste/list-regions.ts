@@ -12,8 +12,8 @@ const PREFIX_ROLES = new Set<Role>(['count', 'compactCount', 'measure', 'compact
 export function listRegions(layout: Layout): RegionRun[] {
   const runs: RegionRun[] = []
   for (let row = 0; row < layout.rowCount; row++) {
-    const { region, role } = layout.shape(row)
-    if (!layout.isLeaf(row) || role === 'undecoded') continue
+    const { region, role, startOf } = layout.shape(row)
+    if (!layout.isLeaf(row) || (role === 'undecoded' && !startOf)) continue
     const [start, end] = [layout.start(row), layout.end(row)]
     const content = layout.content(row)
     const contentSize = content === undefined ? end - start : (content?.length ?? 0)

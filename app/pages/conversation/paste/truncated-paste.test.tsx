@@ -4,7 +4,7 @@ import { fireEvent, screen, waitFor } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { decodeAs, encodeFrame, hexEncode } from '../../../../codec/index.ts'
 import { isOpenable } from '../../../features/share/open-exchange.ts'
-import { find, findAll, renderApp, textOf } from '../../../testing/render-app.tsx'
+import { find, findAll, inspector, renderApp, textOf } from '../../../testing/render-app.tsx'
 import { copyOf } from '../../../viewer/copy/copy-forms.ts'
 import { rowCopies } from '../../../viewer/copy/copy-row.ts'
 import { partOfRow } from '../../../viewer/copy/frame-part.ts'
@@ -49,6 +49,7 @@ it('shows the start of a value, and no editor for it', async () => {
   expect(textOf(row)).toContain('41 of 268 bytes: {"item":"lantern"')
   await user.click(row)
   expect(findAll('.tree [data-editor]')).toEqual([])
+  await waitFor(() => expect(textOf(inspector())).toContain('41 bytes are all that the input has of this field.'))
 })
 
 it('copies no value and no JSON of an array that lacks its end', () => {
