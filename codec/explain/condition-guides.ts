@@ -350,7 +350,7 @@ export function getConditionGuide(subject: Subject): ConditionGuide {
       return { name, routine, meaning: describeRejection(subject.api, subject.version), causes: [] }
     }
     case 'unreadable-request': {
-      const guide = { routine, ...describeUnreadable(subject.api, subject.version) } as const
+      const guide = { routine, ...describeUnreadable(subject) } as const
       if (subject.field === undefined) return guide
       // To get as far as a field, the broker must know the API and its version.
       const cause = {
@@ -369,12 +369,15 @@ const MALFORMED_REQUEST = {
   detail: 'Paste the request’s bytes to find the mistake.',
 }
 
-function describeUnreadable(named: string | undefined, version: string | undefined): Omit<ConditionGuide, 'routine'> {
+type UnreadableRequest = Extract<Subject, { condition: 'unreadable-request' }>
+
+function describeUnreadable({ api: named, version, isMalformed }: UnreadableRequest): Omit<ConditionGuide, 'routine'> {
+  const usualCauses = isMalformed ? [MALFORMED_REQUEST, NEWER_CLIENT] : [NEWER_CLIENT, MALFORMED_REQUEST]
   if (named === undefined)
     return {
       name: 'Request not understood',
       meaning: 'The receiver could not read a request; a broker then closes the connection without a response.',
-      causes: [NEWER_CLIENT, MALFORMED_REQUEST],
+      causes: usualCauses,
     }
   const key = Number(named)
   const api = getApi(Number.isNaN(key) ? named.replaceAll('_', '') : key)
@@ -387,7 +390,7 @@ function describeUnreadable(named: string | undefined, version: string | undefin
   return {
     name: `${request} not understood`,
     meaning: `API key ${api.apiKey} is ${api.name}. The receiver could not read this ${request} request; a broker then closes the connection without a response.`,
-    causes: [NEWER_CLIENT, MALFORMED_REQUEST, ...(isSasl ? [SECURITY_MISMATCH] : [])],
+    causes: [...usualCauses, ...(isSasl ? [SECURITY_MISMATCH] : [])],
   }
 }
 
