@@ -47,11 +47,22 @@ export class PendingRequests<Request> {
     return same?.[this.#match(same)]!.request
   }
 
-  /** Removes and returns the request of a response. */
-  take(key: Key): Request | undefined {
+  /** The requests with this key in the order in which they would match: up to `limit` waiting ones, and as many overtaken. */
+  list(key: Key, limit: number): Request[] {
+    const same = this.#withKey(key) ?? []
+    const first = this.#match(same)
+    const overtaken = same.slice(Math.max(0, first - limit), first).reverse()
+    return [...same.slice(first, first + limit), ...overtaken].map(({ request }) => request)
+  }
+
+  /** Removes and returns the request of a response. `isOwn` is for a caller that knows which it is. */
+  take(key: Key, isOwn?: (request: Request) => boolean): Request | undefined {
     const same = this.#withKey(key)
     if (!same) return undefined
-    const { request, order } = this.#remove(key, same, this.#match(same))
+    const match = this.#match(same)
+    const isOther = isOwn && !isOwn(same[match]!.request)
+    const other = isOther ? same.findLastIndex(({ request }) => isOwn(request)) : -1
+    const { request, order } = this.#remove(key, same, other < 0 ? match : other)
     this.#lastResponded = Math.max(this.#lastResponded, order)
     return request
   }
