@@ -25,7 +25,7 @@ function listTraceLines(trace: string): string[] {
     const above = lines.at(-1)
     // Mail wraps a long line, often after the name of a class.
     if (above !== undefined && CAUSE.test(above) && /:\s*$/.test(above) && !FRAME.test(line))
-      lines[lines.length - 1] += ` ${line}`
+      lines[lines.length - 1] = `${above} ${line}`
     else if (above === undefined || isOfTrace(line) || !NEXT_ENTRY.test(line)) lines.push(line)
     else break
   }
