@@ -35,6 +35,8 @@ import type { FindOptions, FoundFrame, FoundInput, StopSignal } from './found-fr
 import { contextOf, inspectNested, plainLayouts, RequestsOfOtherForms } from './frame-context.ts'
 import { preferJoinedFields } from './joined-fields.ts'
 import { LoggedFrames } from './logged-frames.ts'
+import { withMissingStart } from './missing-start.ts'
+import { mayHideSecret } from './tail-secrets.ts'
 import { literalAsValue, withoutRecordsLength, withRecordsLength, withReplacements } from './unframed.ts'
 import { toPrintedFrame } from './printed-frames.ts'
 import type { Cut } from '../split/split-gaps.ts'
@@ -84,7 +86,9 @@ export class FrameFinder {
     if (isInputProblem(parsed)) return { input: parsed, refused: [], leftOut: [], count: 0, frames: noFrames() }
     const { slicer } = this
     const { spec = {}, schemas } = this.options
-    const chunks = parsed.chunks.map((chunk) => (isPlain(chunk) ? withRecordsLength(chunk, spec) : chunk))
+    const chunks = parsed.chunks.map((chunk) =>
+      isPlain(chunk) ? withRecordsLength(withMissingStart(chunk, chunk.form ?? parsed.form, spec), spec) : chunk,
+    )
     const input = { ...parsed, chunks }
     const firstChunk = this.chunkCount
     this.chunkCount += chunks.length + (input.documents?.length ?? 0)
@@ -148,6 +152,7 @@ export class FrameFinder {
     const hasWords = input.skipped.some(({ why }) => WORDS.includes(why))
     /** The last chunk that has shown a login or a secret. */
     let secretChunk = -1
+    let followsLogin = false
     for (const [done, part] of parts.entries()) {
       const chunk = chunks[part.chunk]!
       const { form = input.form, recordsLengthWidth = 0 } = chunk
@@ -162,9 +167,11 @@ export class FrameFinder {
       onProgress?.({ stage: 'frames', done, total: parts.length })
       const found = mayBePrintedValue(chunk, hasWords) ? literalAsValue(step.found, chunk) : step.found
       // What is left of a frame whose start is in a gap can be the end of a password.
-      const mayBeSecret = part.format === UNRECOGNISED_FORMAT && part.chunk === secretChunk
+      const isRestOfLogin = part.format === UNRECOGNISED_FORMAT && part.chunk === secretChunk
+      const mayBeSecret = isRestOfLogin || mayHideSecret(chunk, part, found.frame, followsLogin)
       const own = frameOf(found, chunk, { cut: part.cut, mayBeSecret }, spec, this.#secrets)
-      if (own.hasSecrets || LOGIN_APIS.includes(own.spec.apiKey ?? -1)) secretChunk = part.chunk
+      followsLogin = LOGIN_APIS.includes(own.spec.apiKey ?? -1)
+      if (followsLogin || (own.hasSecrets && !mayBeSecret)) secretChunk = part.chunk
       const frame = {
         ...(part.cut ? withRest(own, sliceWithHoles(chunk, part.start, part.cut.restEnd)) : own),
         start: part.start + recordsLengthWidth,

@@ -5,34 +5,14 @@ import { concat } from '../../bytes/byte-arrays.ts'
 import { assessFrame } from '../assess-frame.ts'
 import { diagnoseFound, encodeFrame, encodeRecords, findFrames, hexEncode, utf8Encode } from '../../index.ts'
 import type { FoundFrame } from '../../index.ts'
-import { hexyl, od, xxd } from '../../testdata/paste/dump-writers.ts'
 import { anyOf, RECORDED, withInt32 } from '../../testdata/paste/recorded.ts'
-import { WRITERS } from '../../testdata/paste/writers.ts'
+import { DUMPS, type Gap, ROW, shorten } from '../../testdata/paste/shortened-dumps.ts'
 import { runs } from '../../testdata/runs.ts'
 import { hasRequestHeader } from '../../input/proof/whole-frames.ts'
 import { startsValidRecords } from '../../records/valid-records.ts'
 import { maskSecrets } from '../../layout/secrets.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
 
-const ROW = 16
-type Dump = (bytes: Uint8Array) => string
-
-const DUMPS: Record<string, Dump> = {
-  ...Object.fromEntries(
-    ['xxd', 'hexdump -C', 'wireshark', 'tcpdump -X', 'Netty', 'hexdump', 'od -b', 'od'].map((name) => [
-      name,
-      WRITERS[name]!,
-    ]),
-  ),
-  'xxd -g1': (bytes) => xxd(bytes, { unit: 1, size: ROW }),
-  'xxd -e': (bytes) => xxd(bytes, { unit: 4, size: ROW, little: true }),
-  'od -Ax -tx1': (bytes) => od(bytes, 'x1', 16, ROW),
-  'od -Ad -tx1': (bytes) => od(bytes, 'x1', 10, ROW),
-  'od -tx1': (bytes) => od(bytes, 'x1', 8, ROW),
-  'od -tu1': (bytes) => od(bytes, 'u1', 8, ROW),
-  'od -c': (bytes) => od(bytes, 'c', 8, ROW),
-  hexyl: (bytes) => hexyl(bytes, 'unicode'),
-}
 const MARKERS = [
   [],
   [''],
@@ -43,20 +23,6 @@ const MARKERS = [
   ['(3 lines omitted)'],
   ['', '[...]', ''],
 ]
-
-interface Gap {
-  readonly start: number
-  readonly end: number
-}
-
-/** Undefined if a star stands for some rows. */
-function shorten(bytes: Uint8Array, dump: Dump, gaps: readonly Gap[], marker: readonly string[]): string | undefined {
-  const lines = dump(bytes).split('\n')
-  if (lines.some((line) => /^\W?\*/.test(line))) return undefined
-  const first = lines.findIndex((line) => /^\W?(?:0x)?0000/.test(line))
-  for (const { start, end } of gaps.toReversed()) lines.splice(first + start / ROW, (end - start) / ROW, ...marker)
-  return lines.join('\n')
-}
 
 /** Whole rows, with one row before them and two after them. */
 function gapIn(bytes: Uint8Array, [position, length]: readonly [number, number]): Gap {

@@ -1,7 +1,7 @@
 /**
  * Divides bytes at the gaps that their text leaves, so that nothing is decoded across one.
  *
- *     whole frames | head ...gap... rest | whole frames ...gap... tail | whole frames
+ *     tail | whole frames | head ...gap... rest | whole frames ...gap... tail | whole frames
  *
  * A gap ends its frame or batch, whose rest stays undecoded. The size of that frame and the length of the gap give the
  * start of the next. If that start is missing too, its tail is not recognised, up to bytes that prove to be a frame.
@@ -12,6 +12,8 @@ import type { InputHole } from '../../input/model/parsed-input.ts'
 import { decodesAsRequest, MIN_FRAME_BYTES } from '../../input/proof/proof.ts'
 import { hasRequestHeader } from '../../input/proof/whole-frames.ts'
 import { MAX_FRAME_BYTES } from '../../layout/problem.ts'
+import { BATCHES_WITHIN } from '../../nested/batches-within.ts'
+import { findValidBatch } from '../../records/unaligned.ts'
 import { startsValidRecords } from '../../records/valid-records.ts'
 import { LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
 import { type Chosen, startsPartialBatch } from '../possible-specs.ts'
@@ -35,6 +37,16 @@ export interface Run {
   readonly format?: Format
 }
 
+/** The bytes before the first whole frame or batch of a dump. */
+export interface Tail {
+  readonly end: number
+  readonly precedesBatch: boolean
+  /** Set if little more than its size shows that frame. */
+  readonly isDoubtful?: true
+  /** Set if they are a message of their own, and not the rest of a frame. */
+  readonly isMessage?: true
+}
+
 /** How frames, or batches, follow each other. */
 interface Framing {
   readonly format?: Format
@@ -47,8 +59,11 @@ const FRAMES: Framing = { prefix: 4, minSize: 4 }
 /** The shortest entry is a message of magic 0 without key and value. */
 const BATCHES: Framing = { format: 'recordset', prefix: LOG_OVERHEAD, minSize: 14 }
 
+/** For the tail of a dump that has whole batches. */
+const BATCHES_WITHIN_FORMAT = `reading:${BATCHES_WITHIN.name}` as const
+
 /** A client numbers its requests consecutively, and has only a few of them in flight. */
-const MAX_ID_DISTANCE = 8
+export const MAX_ID_DISTANCE = 8
 /** A short request and its response. */
 const MIN_EXCHANGE_BYTES = 32
 /** Bounds the checksums and decodes of one search. */
@@ -58,14 +73,14 @@ const MAX_ATTEMPTS = 64
 export const innerGaps = (holes: readonly InputHole[], length: number): InputHole[] =>
   holes.filter(({ at, isReplaced }) => at > 0 && at < length && !isReplaced)
 
-/** `gaps` are in order, and there is at least one. */
-export function splitAtGaps(bytes: Uint8Array, gaps: readonly InputHole[], chosen: Chosen): Run[] {
-  const { format = 'size+header+body' } = chosen
+export const hasSizes = ({ format = 'size+header+body' }: Chosen): boolean =>
+  format === 'size+header+body' || format === 'recordset'
+
+/** `gaps` are in order. Unless the bytes begin with a `tail`, there is at least one. */
+export function splitAtGaps(bytes: Uint8Array, gaps: readonly InputHole[], chosen: Chosen, tail?: Tail): Run[] {
+  if (hasSizes(chosen)) return new GapSplitter(bytes, gaps, chosen, tail).split()
   const { at, length } = gaps[0]!
-  const hasSizes = format === 'size+header+body' || format === 'recordset'
-  return hasSizes
-    ? new GapSplitter(bytes, gaps, chosen).split()
-    : [{ start: 0, end: at, cut: { length, restEnd: bytes.length } }]
+  return [{ start: 0, end: at, cut: { length, restEnd: bytes.length } }]
 }
 
 class GapSplitter {
@@ -80,15 +95,18 @@ class GapSplitter {
     readonly bytes: Uint8Array,
     readonly gaps: readonly InputHole[],
     readonly chosen: Chosen,
+    readonly tail: Tail | undefined,
   ) {
-    const hasBatches = chosen.format ? chosen.format === 'recordset' : this.#startsWithBatch()
+    const hasBatches = chosen.format ? chosen.format === 'recordset' : (tail?.precedesBatch ?? this.#startsWithBatch())
     this.#framing = hasBatches ? BATCHES : FRAMES
   }
 
   split(): Run[] {
     const { bytes, gaps } = this
     const { format } = this.#framing
-    let start = 0
+    let start = this.tail?.end ?? 0
+    if (this.tail?.isMessage) this.#runs.push({ start: 0, end: start })
+    this.#addTail(this.tail?.isMessage ? start : 0, start)
     for (let gap; (gap = gaps[this.#next]);) {
       const last = this.#findLast(start, gap.at)
       const end = this.#locateEnd(last, gap.at)
@@ -117,7 +135,9 @@ class GapSplitter {
     for (let start = from; ; this.#next++) {
       const gapAt = this.gaps[this.#next]?.at ?? Infinity
       const stop = Math.min(gapAt, end)
-      if (start < stop) this.#runs.push({ start, end: stop, format: UNRECOGNISED_FORMAT })
+      const showsBatch = from === 0 && findValidBatch(this.bytes, start, stop) < stop
+      if (start < stop)
+        this.#runs.push({ start, end: stop, format: showsBatch ? BATCHES_WITHIN_FORMAT : UNRECOGNISED_FORMAT })
       if (gapAt > end) return
       start = Math.max(start, stop)
     }
@@ -246,7 +266,7 @@ interface Place {
 /** A batch's header up to the end of its first timestamp. */
 const TIMED_BATCH_BYTES = 35
 
-function mayBeBatch(bytes: Uint8Array, size: number): boolean {
+export function mayBeBatch(bytes: Uint8Array, size: number): boolean {
   const magic = bytes[MAGIC_OFFSET]!
   if (magic === 2) return true
   const isWholeMessage = magic < 2 && size <= bytes.length

@@ -76,10 +76,13 @@ function propose(read: FormReader, source: SourceText, isFirst = false): ReaderR
   return source.log ? source.log.strays.drop(source, reading) : reading
 }
 
+/** Any two rows whose first words rise read as a dump with a gap. Across that, a size fits only by chance. */
+const hasGap = ({ bytes, holes }: InputChunk): boolean => holes.some(({ at }) => at < bytes.length)
+
 /** Without the dumps that are only plain hex whose rows begin with zeros. */
 function withoutPlainHex(source: SourceText, dumps: Reading): Reading | undefined {
   const isDump = (item: Item): boolean =>
-    hasDumpShape(source, extentOf(item)) || ('bytes' in item && isProven(item.bytes))
+    hasDumpShape(source, extentOf(item)) || ('bytes' in item && !hasGap(item) && isProven(item.bytes))
   const shaped = keepOnly(source, dumps, isDump)
   return shaped.chunks.length > 0 ? shaped : undefined
 }
@@ -187,6 +190,12 @@ function findBetterParts(source: SourceText, parts: readonly Part[], first: Read
   })
 }
 
+/** A dump without its first rows has no other proof. Two sizes in a column can differ by the first, but three hardly do. */
+function hasConsecutiveRows(source: SourceText, { start, end, chunk }: Part): boolean {
+  const consecutive = source.lineAt(end) - source.lineAt(start) - 2 * chunk.holes.length
+  return chunk.firstOffset !== undefined && consecutive >= 2
+}
+
 /** As in `db`, `feed` and `facade`. */
 const MAX_WORD_BYTES = 3
 
@@ -202,6 +211,8 @@ function replaces(source: SourceText, parts: readonly Part[], rival: Part, isDum
   const isCovered =
     inside.some(({ start }) => start <= rival.start || isWordApart(rival.start, start)) &&
     inside.some(({ end }) => end >= rival.end || (!endsRow(source.text, rival.end) && isWordApart(end, rival.end)))
-  const isWeak = rival.proof < (isDump ? PROOF.firstFrame : PROOF.proven)
+  const isWeak = isDump
+    ? rival.proof < PROOF.firstFrame && !hasConsecutiveRows(source, rival)
+    : rival.proof < PROOF.proven
   return isWeak && isCovered && inside.every((one) => one.proof === PROOF.proven)
 }

@@ -1,12 +1,15 @@
 /** Reads dumps with addresses as xxd, hexdump, od, tcpdump, Wireshark and hex editors print them, and names the form. */
+import { sumOf } from '../../bytes/lists.ts'
+import { int32At } from '../../bytes/numbers.ts'
 import type { Range } from '../../bytes/range.ts'
 import type { InputForm, InputProblem } from '../model/parsed-input.ts'
 import { guessLink } from '../proof/dumped-packet.ts'
+import { decodesAsRequest, MIN_FRAME_BYTES } from '../proof/proof.ts'
 import { directionOf } from '../proof/sides.ts'
 import { type FormReader, problemAt, Skips } from '../model/form-reader.ts'
 import type { SourceText } from '../model/source-text.ts'
-import { areFrames, beginWithFrame, beginWithRequest } from '../proof/whole-frames.ts'
-import type { StyleHint } from './infer-style.ts'
+import { areFrames, beginWithFrame, beginWithRequest, hasRequestHeader } from '../proof/whole-frames.ts'
+import { addressOf, type StyleHint } from './infer-style.ts'
 import { type Block, readBlocks } from './read-blocks.ts'
 import { INPUT_FORMS } from '../model/input-forms.ts'
 
@@ -21,10 +24,18 @@ export const readHexDump: FormReader = (source, forced) => {
   }
   const broken = blocks.find(({ bad }) => bad !== undefined)
   if (broken?.bad) return badCellIn(source, broken, broken.bad)
-  const chunks = blocks.map(({ sink, heading, first: { start }, end, trailingTextStart }) => ({
-    ...sink.chunk(directionOf(sink.view(), heading)),
-    extent: { start, end: Math.min(end, trailingTextStart) },
-  }))
+  /** A dump at one of these offsets lacks nothing: it begins a stream, or continues an earlier dump. */
+  const known = new Set([0])
+  const chunks = blocks.map(({ sink, style, heading, first: row, end, trailingTextStart }) => {
+    const firstOffset = addressOf(row, style.radix)
+    const chunk = {
+      ...sink.chunk(directionOf(sink.view(), heading)),
+      extent: { start: row.start, end: Math.min(end, trailingTextStart) },
+      ...(!known.has(firstOffset) && { firstOffset }),
+    }
+    known.add(firstOffset + sink.length + sumOf(sink.holes, ({ length = 0 }) => length))
+    return chunk
+  })
   return { form: forced ?? formOf(first, source.text), chunks, skipped: skips.list() }
 }
 
@@ -57,13 +68,16 @@ function read(source: SourceText, hint: StyleHint | undefined): Read {
   const first = readAs(source, hint)
   const [block] = first.blocks
   if (!block || block.style.unit === 1 || isWhole(first)) return first
-  let best = beginsWell(first) ? first : undefined
+  // A dump can begin in the middle of a frame, where a size fits by chance in any order.
+  const isMidway = addressOf(block.first, block.style.radix) !== 0
+  if (isMidway && hasRequest(first)) return first
+  let best = beginsWell(first) || (isMidway && hasResponses(first)) ? first : undefined
   for (const other of source.text.length > MAX_REREAD_LENGTH ? BYTE_ORDERS : ALTERNATIVE_STYLES) {
     const again = readAs(source, { ...other, ...hint })
     if (startOf(again) > startOf(first) || endOf(again) < endOf(first)) continue
     // Another base can close a gap by dropping half of each row.
     if (block.sink.holes.length > 0 && countBytes(again) < countBytes(first) - block.style.unit) continue
-    if (isWhole(again)) return again
+    if (isWhole(again) || (isMidway && hasRequest(again))) return again
     if (!best && beginsWell(again)) best = again
   }
   return best ?? first
@@ -82,6 +96,32 @@ function beginsWell({ blocks: [first] }: Read): boolean {
   const gap = first.sink.holes.find(({ at }) => at < bytes.length)
   return gap ? beginWithRequest(bytes.subarray(0, gap.at)) : beginWithFrame(bytes)
 }
+
+/** Whether the first dump has a whole frame anywhere that passes a test. `next` is where that frame ends. */
+function hasFrame({ blocks: [first] }: Read, test: (bytes: Uint8Array, at: number, next: number) => boolean): boolean {
+  const bytes = first && !first.bad ? first.sink.view() : new Uint8Array(0)
+  for (let at = 0; at + MIN_FRAME_BYTES <= bytes.length; at++) {
+    const next = at + 4 + int32At(bytes, at)
+    if (next >= at + MIN_FRAME_BYTES && next <= bytes.length && test(bytes, at, next)) return true
+  }
+  return false
+}
+
+/** Bounds the decodes of one search. */
+const MAX_ATTEMPTS = 16
+
+function hasRequest(dumps: Read): boolean {
+  let attempts = 0
+  const isRequest = (bytes: Uint8Array, at: number, next: number): boolean =>
+    hasRequestHeader(bytes, at + 4) &&
+    attempts++ < MAX_ATTEMPTS &&
+    decodesAsRequest(bytes.subarray(at, next), 'size+header+body')
+  return hasFrame(dumps, isRequest)
+}
+
+/** By a size that leads to the end, or to the next correlation id. */
+const hasResponses = (dumps: Read): boolean =>
+  hasFrame(dumps, (bytes, at, next) => next === bytes.length || int32At(bytes, next + 4) === int32At(bytes, at + 4) + 1)
 
 const isWhole = ({ blocks }: Read): boolean =>
   blocks.length > 0 && blocks.every(({ sink, bad }) => bad === undefined && areFrames(sink.view()))

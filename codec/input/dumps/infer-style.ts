@@ -34,7 +34,7 @@ export function inferStyle(
   const [next] = following
   const scoreStyle = (style: DumpStyle): number => {
     if (!next) return style.radix === 16 ? scoreSingleRow(source, row, style, hint) : 0
-    return scoreWith(source.text, row, next, squeezed, style) || scoreWithGap(source.text, row, next, style)
+    return scoreWith(source.text, row, next, squeezed, style) || scoreWithGap(source.text, row, following, style)
   }
   let best: DumpStyle | undefined
   let bestScore = 0
@@ -124,8 +124,12 @@ function rarityOfRadix({ digits, colon }: DumpRow, { kind, unit, radix }: DumpSt
 /** Fewer bytes in a row lead to a later address by chance. */
 const MIN_BYTES_BEFORE_GAP = 6
 
-/** The score if whole rows are left out after the first, with nothing that says so. Only a plain start of a dump has one. */
-function scoreWithGap(text: string, row: DumpRow, next: DumpRow, style: DumpStyle): number {
+/**
+ * The score if whole rows are left out after the first, with nothing that says so. It takes an ASCII column, the plain
+ * start of a dump, or consecutive rows after the gap.
+ */
+function scoreWithGap(text: string, row: DumpRow, following: readonly DumpRow[], style: DumpStyle): number {
+  const next = following[0]!
   const shown = cellsShown(text, row, style)
   const isCharacters = style.kind === 'characters'
   // Spaces at the end of a row of characters can be lost.
@@ -133,10 +137,19 @@ function scoreWithGap(text: string, row: DumpRow, next: DumpRow, style: DumpStyl
   const distance = addressOf(next, style.radix) - addressOf(row, style.radix)
   if (size < MIN_BYTES_BEFORE_GAP || !(distance > size) || distance % size !== 0) return 0
   if (next.digits.length !== row.digits.length || bytesIn(text, next, style) === 0) return 0
-  const isFirstRow = /^0{6,}$/.test(row.digits) || (/^0+$/.test(row.digits) && (row.colon || style.unit === 1))
+  const isZero = /^0{6,}$/.test(row.digits) || (/^0+$/.test(row.digits) && (row.colon || style.unit === 1))
+  const isFirstRow = isZero && !isLikeItsCells(row)
   if (shown > 0) return (style.unit === 1 ? 4 : 3) - UNMARKED_GAP / 100
-  const score = isFirstRow ? scoreWith(text, row, next, true, style) : 0
+  const isResumed = (): boolean =>
+    bytesIn(text, next, style) === bytesIn(text, row, style) && countConsecutiveRows(text, following, style) > 0
+  const score = isFirstRow || isResumed() ? scoreWith(text, row, next, true, style) : 0
   return score >= (isCharacters ? 2 : 3) ? score - UNMARKED_GAP / 100 : 0
+}
+
+/** Whether nothing sets the address apart, as in plain hex that is written in words. */
+function isLikeItsCells({ digits, colon, dataStart, cells }: DumpRow): boolean {
+  const [start = 0, end = 0, nextStart = 0] = cells
+  return !colon && digits.length === end - start && start - dataStart === nextStart - end
 }
 
 /** How many rows hold as many bytes as the next address says; shows the base of the addresses where the first rows do not. */

@@ -24,7 +24,7 @@ import { StraceReader } from '../streams/strace.ts'
 import { RecordContext } from '../tools/record-context.ts'
 import { findOpenRecord } from '../tools/tool-output.ts'
 import { readUnwrapped } from '../unwrap/unwrap.ts'
-import { endOfFrames } from '../proof/whole-frames.ts'
+import { endOfFrames, hasRequestHeader } from '../proof/whole-frames.ts'
 import { hasTrait, isReadBy } from '../model/input-forms.ts'
 
 type Parsed = ParsedInput | InputProblem
@@ -174,7 +174,12 @@ export class SectionParser {
     const chunks = [...input.chunks]
     const carried = this.#carried
     if (carried) {
-      const { bytes, holes, ...context } = chunks[0] ?? { bytes: new Uint8Array(0), holes: [] }
+      const {
+        bytes,
+        holes,
+        firstOffset: _,
+        ...context
+      }: InputChunk = chunks[0] ?? { bytes: new Uint8Array(0), holes: [] }
       chunks[0] = {
         ...context,
         bytes: concat([carried, bytes]),
@@ -183,10 +188,22 @@ export class SectionParser {
     }
     const last = this.#endsInDump && !isLast ? chunks.pop() : undefined
     const end = last ? endOfFrames(last.bytes) : 0
-    if (last && (end === 0 || last.holes.length > 0)) return undefined
+    // Without its first rows, a dump can begin with any number, and that can fit as a size.
+    const mayLackStart =
+      last?.firstOffset !== undefined && !hasRequestHeader(last.bytes, 4) && !startsWithFrames(last.bytes)
+    if (last && (end === 0 || last.holes.length > 0 || mayLackStart)) return undefined
     this.#carried = last?.bytes.slice(end)
     return { ...input, chunks: last ? [...chunks, { ...last, bytes: last.bytes.subarray(0, end) }] : chunks }
   }
+}
+
+/** So many sizes do not lead to each other by chance. */
+const MIN_CHAINED_FRAMES = 16
+
+function startsWithFrames(bytes: Uint8Array): boolean {
+  let [at, count] = [0, 0]
+  for (; count < MIN_CHAINED_FRAMES && int32At(bytes, at) >= 4; count++) at += 4 + int32At(bytes, at)
+  return count === MIN_CHAINED_FRAMES
 }
 
 /** Whether the next section cannot continue these bytes: half a section of a log follows them, or they are a value in one line. */

@@ -166,6 +166,8 @@ export interface InputChunk extends InputContext {
   readonly bytes: Uint8Array
   readonly direction?: InputDirection
   readonly holes: readonly InputHole[]
+  /** @internal For a dump that does not begin at 0: its first offset. That can be an address, or rows are missing. */
+  readonly firstOffset?: number
   /** On request: start and end in the text of each byte in turn; both are equal for a byte that the text only implies. */
   readonly spans?: readonly number[]
   /** On request, for a frame that the text describes by its fields: where that description is. */

@@ -11,20 +11,23 @@ const ROW: DumpStyle = { kind: 'hex', width: 2, unit: 1, little: false, radix: 1
 const HEADER = /^Follow: (?:tcp|tls|ssl|sctp),(hex|raw)/m
 const FLUSH_ROW = /^0{7,8}:? /m
 const INDENTED_ROW = /^(?:\t| {4})0{7,8}:? /m
+/** Any row as Wireshark writes it. The groups are its indentation and its offset. */
+const STREAM_ROW = /^(\t| {4})?([\dA-F]{8}) {2}[\da-f]{2} /gm
+const INDENTED_STREAM_ROW = /^(?:\t| {4})[\dA-F]{8} {2}[\da-f]{2} /m
 const HEADER_LINE = /^(?:=+|Follow: .*|Filter: .*|Node [01]: .*)$/
 
 /** Turns of a conversation: a new one begins when the other side sends something. */
 export class ConversationTurns {
-  readonly #turns: { readonly side: 0 | 1; readonly sink: ByteSink }[] = []
+  readonly #turns: { readonly side: 0 | 1; readonly sink: ByteSink; readonly firstOffset: number }[] = []
 
   constructor(readonly source: SourceText) {}
 
-  /** Where the bytes of a side are added now. */
-  of(side: 0 | 1): ByteSink {
+  /** Where the bytes of a side are added now. `firstOffset` is for the first row of a side. */
+  of(side: 0 | 1, firstOffset = 0): ByteSink {
     const last = this.#turns.at(-1)
     if (last?.side === side) return last.sink
     const sink = new ByteSink(this.source)
-    this.#turns.push({ side, sink })
+    this.#turns.push({ side, sink, firstOffset })
     return sink
   }
 
@@ -33,7 +36,9 @@ export class ConversationTurns {
     const client = first === undefined || second === undefined ? undefined : clientByPorts(first, second)
     const sides: InputDirection[] =
       client === undefined ? [0, 1] : client === 0 ? ['client', 'server'] : ['server', 'client']
-    return this.#turns.filter(({ sink }) => sink.length > 0).map(({ side, sink }) => sink.chunk(sides[side]))
+    return this.#turns
+      .filter(({ sink }) => sink.length > 0)
+      .map(({ side, sink, firstOffset }) => ({ ...sink.chunk(sides[side]), ...(firstOffset > 0 && { firstOffset }) }))
   }
 }
 
@@ -61,7 +66,19 @@ export const readFollowStream: FormReader = (source, forced) => {
 function formOf(text: string): InputForm | undefined {
   const header = HEADER.exec(text)?.[1]
   if (header !== undefined) return header === 'hex' ? 'follow-hex' : 'follow-raw'
-  return FLUSH_ROW.test(text) && INDENTED_ROW.test(text) ? 'follow-hex' : undefined
+  const hasBothStarts = FLUSH_ROW.test(text) && INDENTED_ROW.test(text)
+  return hasBothStarts || (INDENTED_STREAM_ROW.test(text) && countsSidesApart(text)) ? 'follow-hex' : undefined
+}
+
+/** Whether an offset falls back where the indentation changes. In one dump that is pasted unevenly, it rises. */
+function countsSidesApart(text: string): boolean {
+  let above: { readonly isIndented: boolean; readonly offset: number } | undefined
+  for (const [, indentation, digits] of text.matchAll(STREAM_ROW)) {
+    const row = { isIndented: indentation !== undefined, offset: parseInt(digits!, 16) }
+    if (above && above.isIndented !== row.isIndented && row.offset <= above.offset) return true
+    above = row
+  }
+  return false
 }
 
 /** Reads a line; called with undefined after the last one. Returns false where the line holds no bytes. */
@@ -90,8 +107,9 @@ function dumpRows(source: SourceText, turns: ConversationTurns): LineConsumer {
     const row = rowAfter(source, line, 0)
     if (!row || bytesIn(text, row, ROW) === 0) return false
     const side = row.start > source.lineStart(line) ? 1 : 0
+    const firstOffset = open[side] ? 0 : parseInt(row.digits, 16)
     emitRow(side, row)
-    open[side] = { row, sink: turns.of(side) }
+    open[side] = { row, sink: turns.of(side, firstOffset) }
     return true
   }
 }

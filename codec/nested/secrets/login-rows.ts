@@ -61,7 +61,8 @@ export const findLoginHeader = (bytes: Uint8Array): number | undefined =>
 const CLIENT_ID_OFFSET = 8
 
 /** The end of a message of PLAIN, a part of one of OAUTHBEARER or SCRAM, or the object identifier of Kerberos. */
-const TOKEN = /\0[^\p{Cc}\ufffd]+\0[^\p{Cc}\ufffd]{3,}\p{Cc}{0,2}$|\p{Cc}auth=|,r=[^,]{8}|\*\ufffdH\ufffd{2}\p{Cc}{4}/u
+export const TOKEN =
+  /\0[^\p{Cc}\ufffd]+\0[^\p{Cc}\ufffd]{3,}\p{Cc}{0,2}$|\p{Cc}auth=|,r=[^,]{8}|\*\ufffdH\ufffd{2}\p{Cc}{4}/u
 export const MAX_TOKEN_BYTES = 65536
 const NULL_LENGTH = 0xffff
 
