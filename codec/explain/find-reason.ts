@@ -1,6 +1,6 @@
 /** Reads why a broker rejected a request, from the stack trace below its exception. */
 
-export interface Reason {
+interface Reason {
   /** The path of the field that could not be read. */
   readonly field?: string
   readonly isMalformed?: true

@@ -3,7 +3,7 @@ import { hexyl, od, xxd } from './dump-writers.ts'
 import { WRITERS } from './writers.ts'
 
 export const ROW = 16
-export type Dump = (bytes: Uint8Array) => string
+type Dump = (bytes: Uint8Array) => string
 
 export const DUMPS: Record<string, Dump> = {
   ...Object.fromEntries(
