@@ -1,6 +1,6 @@
 /** The menu behind a menu button: roving focus, type-ahead and placement are Radix's. */
 import * as Dropdown from '@radix-ui/react-dropdown-menu'
-import { useEffectEvent, useLayoutEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react'
+import { useEffectEvent, useId, useLayoutEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react'
 import { Icon } from './icons.tsx'
 import { keyLabel } from './keys.ts'
 import { menuButtonProps, type MenuLabels } from './menu-button.tsx'
@@ -130,6 +130,7 @@ interface PopupProps {
 }
 
 function Popup({ groups, align, returnFocus, onClosed, footer, children }: PopupProps) {
+  const footerId = useId()
   const pending = useRef<() => void>(undefined)
   const select = ({ movesFocus = false, onSelect }: MenuItem): void => {
     if (movesFocus) pending.current = onSelect
@@ -165,11 +166,12 @@ function Popup({ groups, align, returnFocus, onClosed, footer, children }: Popup
         sideOffset={4}
         collisionPadding={8}
         onCloseAutoFocus={onCloseAutoFocus}
+        aria-describedby={footer ? footerId : undefined}
       >
         <WhileOpen onRemove={onRemove} />
         {children}
         <Groups groups={groups} select={select} />
-        {footer}
+        {footer && <div id={footerId}>{footer}</div>}
       </Dropdown.Content>
     </Dropdown.Portal>
   )

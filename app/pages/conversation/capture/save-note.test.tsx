@@ -23,7 +23,7 @@ async function openSaveMenu(filter: string) {
 
 it('says that a part may lack the findings, and names a filter that has their steps', async () => {
   await openSaveMenu('time>=7s time<19s')
-  const note = await screen.findByRole('note')
+  const note = (await screen.findByText(/may lack/)).parentElement!
   expect(note.textContent).toContain('may lack the overview’s findings')
   expect(note.querySelector('code')!.textContent).toBe('time<19s')
 })
@@ -31,5 +31,5 @@ it('says that a part may lack the findings, and names a filter that has their st
 it.each(['', 'client=nobody'])('says nothing with the filter "%s"', async (filter) => {
   await openSaveMenu(filter)
   expect(await act(() => captureConversation.spanFindings())).toBeUndefined()
-  expect(screen.queryByRole('note')).toBeNull()
+  expect(screen.queryByText(/may lack/)).toBeNull()
 })

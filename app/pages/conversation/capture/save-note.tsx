@@ -12,7 +12,7 @@ export function SaveNote() {
   if (!findings) return null
   const { keepUntil } = findings
   return (
-    <Phrase as="p" className="menu-footer" role="note">
+    <Phrase as="p" className="menu-footer">
       <strong>This part may lack the overview’s findings.</strong>
       {isLog
         ? ' They can rest on other batches. '
