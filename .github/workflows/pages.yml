@@ -10,21 +10,29 @@ concurrency:
   group: pages
 
 jobs:
+  test:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/shards.yml
+    with:
+      all: true
+
   build:
+    needs: test
     runs-on: ubuntu-latest
-    # As .ci/run expects it: root, Python, and a Chromium among the packages of the system.
-    container: python:3.15-bookworm
-    timeout-minutes: 180
+    timeout-minutes: 30
     permissions:
       contents: read
       pages: read
     steps:
       - uses: actions/checkout@v7
-      - uses: ./.github/actions/toolchains
-      - run: .ci/run --all
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - id: pages
         uses: actions/configure-pages@v6
-      # .ci/run has installed the build tools only in its copy.
       - run: npm ci --ignore-scripts
       - run: npm run build:site
         env:

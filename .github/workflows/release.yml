@@ -7,18 +7,11 @@ on:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
-    # As .ci/run expects it: root, Python, and a Chromium among the packages of the system.
-    container: python:3.15-bookworm
-    timeout-minutes: 180
     permissions:
       contents: read
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: ./.github/actions/toolchains
-      - run: .ci/run --all
+    uses: ./.github/workflows/shards.yml
+    with:
+      all: true
 
   release:
     needs: test

@@ -30,12 +30,4 @@ jobs:
       - run: npm test
 
   land:
-    runs-on: ubuntu-latest
-    container: python:3.15-bookworm
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: ./.github/actions/toolchains
-      - run: .ci/run
+    uses: ./.github/workflows/shards.yml

@@ -1,15 +1,18 @@
 /**
  * `npm test`: builds once, then runs the other stages. Prints their progress, their times and the slowest files,
- * and ends with `N passed, N failed`. CONTRIBUTING.md says what it holds, and what `--slow` and `--all` add.
+ * and ends with `N passed, N failed`. CONTRIBUTING.md says what it holds, and what its options do.
  */
 // @ts-check
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
+import { resolve } from 'node:path'
 import { setInterval } from 'node:timers'
 import { ensureBrowser } from '../../e2e/support/find-browser.mjs'
 import { kafkaTestsProblem } from '../kafka/installed.mjs'
+import { hashTree, Passes } from './passes.ts'
+import { listPieces, parseRunOptions } from './pieces.ts'
 import * as reports from './reports.mjs'
 
 /** @typedef {import('./reports.mjs').Count} Count */
@@ -17,13 +20,13 @@ import * as reports from './reports.mjs'
 /** @typedef {Count & { failures?: string[], files?: FileTime[] }} Report */
 /** @typedef {Report & { name: string, ms: number }} Result */
 
+/** @typedef {import('./pieces.ts').Piece} Piece */
+
 /**
  * @typedef {object} Stage
- * @property {string} name also names its log and its JSON report
- * @property {string} script the npm script and its arguments
+ * @property {(piece: Piece) => string} script the npm script and its arguments
  * @property {(report: any) => Report} [read] without it, the stage counts as one failure when it fails
  * @property {(log: string) => string} [progress]
- * @property {boolean} [isLeftOut]
  */
 
 const REPORTS = '.cache/reports'
@@ -39,12 +42,15 @@ const OPTIONAL_PROGRAMS = ['bash', 'python3', 'lz4', 'zstd', 'tshark', 'nginx']
 /** For `compile-literals.test.ts`. No run requires them. */
 const COMPILERS = ['gcc', 'go', 'javac', 'rustc', 'ruby', 'escript', 'elixir']
 
-const args = process.argv.slice(2)
-const isAll = args.includes('--all')
-const isQuick = !isAll && !args.includes('--slow')
+const options = readOptions()
+const isAll = options.level === 'release'
+const isQuick = options.level === 'quick'
 /** Whether a missing program is a failure. `.ci/run` sets the variable. */
 const isStrict = isAll || process.env.TEST_STRICT === '1'
-const kafkaProblem = isQuick ? undefined : kafkaTestsProblem()
+const planned = listPieces(options)
+/** @param {string} name */
+const hasStage = (name) => planned.some(({ stage }) => stage === name)
+const kafkaProblem = hasStage('kafka') ? kafkaTestsProblem() : undefined
 
 /** A short stage leaves a core idle as it starts and ends. Long stages do not, and would only slow each other. */
 const MIN_CONCURRENCY = isQuick ? 2 : 1
@@ -54,121 +60,153 @@ const CONCURRENCY = Math.max(MIN_CONCURRENCY, Math.floor(availableParallelism() 
 /** @param {string} option @returns {string} */
 const ifQuick = (option) => (isQuick ? ` ${option}` : '')
 
-/** @param {string} name @returns {Stage} */
-const vitest = (name) => ({
-  name,
-  script: `test:${name} -- --reporter=default --reporter=json --outputFile.json=${REPORTS}/${name}.json${ifQuick('--tags-filter "law or not slow"')}`,
+/** @param {Piece} piece */
+const shardOption = ({ shard }) => (shard === undefined ? '' : ` --shard=${shard}`)
+
+/** @type {Stage} */
+const VITEST = {
+  script: (piece) =>
+    `test:${piece.stage} -- --reporter=default --reporter=json --outputFile.json=${reportPathOf(piece)}${shardOption(piece)}${ifQuick('--tags-filter "law or not slow"')}`,
   read: (report) => ({
     ...reports.countVitest(report),
     failures: reports.failuresInVitest(report),
     files: reports.timesInVitest(report),
   }),
   progress: reports.progressOfVitest,
-})
+}
 
 /** @type {Stage} */
-const E2E = {
-  name: 'e2e',
-  script: `test:e2e${ifQuick('-- --grep @main')}`,
+const PLAYWRIGHT = {
+  // Playwright empties its output folder at the start, which would delete the screenshots of the shard before.
+  script: (piece) => `test:e2e -- --output=test-results/${piece.name}${shardOption(piece)}${ifQuick('--grep @main')}`,
   // Playwright lists its failures itself at the end of its log.
   read: (report) => ({ ...reports.countPlaywright(report), files: reports.timesInPlaywright(report) }),
   progress: reports.progressOfPlaywright,
 }
 
-const UNIT = vitest('unit')
-const BUILT = vitest('built')
+/** All others depend only on the build. @type {Readonly<Record<Piece['stage'], Stage>>} */
+const STAGES = {
+  build: { script: () => 'prepare' },
+  types: { script: () => 'typecheck' },
+  lint: { script: () => 'lint' },
+  format: { script: () => 'format:check' },
+  unit: VITEST,
+  built: VITEST,
+  kafka: VITEST,
+  browsers: VITEST,
+  e2e: PLAYWRIGHT,
+}
 
-/** @type {Stage} */
-const BUILD = { name: 'build', script: 'prepare' }
-
-/**
- * They depend only on the build. The longest starts first, and stages that wait or use one core run beside it.
- * @type {readonly Stage[]}
- */
-const STAGES = [
-  isQuick ? UNIT : E2E,
-  { name: 'types', script: 'typecheck' },
-  { name: 'lint', script: 'lint', isLeftOut: isQuick },
-  { name: 'format', script: 'format:check', isLeftOut: isQuick },
-  { ...vitest('kafka'), isLeftOut: isQuick || kafkaProblem !== undefined },
-  { ...vitest('browsers'), isLeftOut: !isAll },
-  ...(isQuick ? [E2E, BUILT] : [BUILT, UNIT]),
-]
+/** @type {Piece} */
+const BUILD = { stage: 'build', shard: undefined, name: 'build' }
 
 /** @param {string} program @returns {boolean} */
 const isMissing = (program) => spawnSync(program, ['--version']).error !== undefined
 const missing = OPTIONAL_PROGRAMS.filter(isMissing)
-const problem = checkSetup()
-if (problem !== undefined) {
-  console.error(problem)
-  console.log('0 passed, 1 failed')
-  process.exit(1)
-}
-
-const browserProblem = await ensureBrowser()
-if (browserProblem !== undefined) console.error(`${browserProblem}\nThe other stages run without a browser.`)
+if (isStrict && missing.length > 0)
+  refuse(`This run needs more programs: run \`apt-get install ${missing.join(' ')}\`.`)
+if (isStrict && kafkaProblem !== undefined) refuse(kafkaProblem)
 
 // A change must not fail because a rare random value appeared in this run, and not in the one before it.
 process.env.TEST_SEED ??= '1'
 if (isAll) process.env.TEST_ALL = '1'
 if (isQuick) process.env.TEST_QUICK = '1'
-rmSync(REPORTS, { recursive: true, force: true })
+
+const tree = hashTree()
+if (options.resumes && tree === undefined) refuse('--resume needs a Git checkout, to tell whether a file has changed.')
+const passes = tree === undefined ? undefined : new Passes(tree, options.level, isStrict)
+const pieces = planned.filter(({ stage }) => stage !== 'kafka' || kafkaProblem === undefined)
+/** @type {Result[]} */
+const resumed = pieces.flatMap((piece) => {
+  const pass = options.resumes ? passes?.find(piece) : undefined
+  return pass ? { ...pass, name: piece.name, failed: 0 } : []
+})
+const pending = pieces.filter((piece) => !resumed.some(({ name }) => name === piece.name))
+
+const browserProblem = pending.some(({ stage }) => stage === 'e2e') ? await ensureBrowser() : undefined
+if (browserProblem !== undefined) console.error(`${browserProblem}\nThe other stages run without a browser.`)
+
+const isWholeRun = options.stage === undefined && options.shard === undefined && !options.resumes
+if (isWholeRun) rmSync(REPORTS, { recursive: true, force: true })
 mkdirSync(REPORTS, { recursive: true })
 console.log(`The output of each stage goes to ${REPORTS}/.`)
 
-/** @type {Set<Stage>} */
+/** @type {Set<Piece>} */
 const running = new Set()
 setInterval(printProgress, PROGRESS_INTERVAL_MS).unref()
 
-const build = await runStage(BUILD)
-const results = [build]
-const queue = build.failed > 0 ? [] : STAGES.filter(({ isLeftOut }) => !isLeftOut)
+const results = pending.length > 0 ? [await runPiece(BUILD)] : []
+// The pieces of one stage run in turn, because they write the same generated files.
+const queue = reports.sum(results).failed > 0 ? [] : [...Map.groupBy(pending, ({ stage }) => stage).values()]
 await Promise.all(
   Array.from({ length: CONCURRENCY }, async () => {
-    for (let stage = queue.shift(); stage; stage = queue.shift()) results.push(await runStage(stage))
+    for (let own = queue.shift(); own; own = queue.shift())
+      for (const piece of own) results.push(await testPiece(piece))
   }),
 )
 printSummary()
 process.exitCode = reports.sum(results).failed === 0 ? 0 : 1
 
-/** Why the tests cannot run. Checked first, because the stages take minutes. */
-function checkSetup() {
-  const unknown = args.find((arg) => arg !== '--all' && arg !== '--slow')
-  if (unknown !== undefined)
-    return `Unknown argument ${unknown}: the options are --slow and --all. To run some tests, use \`npm run test:unit -- PATH\`.`
-  if (!isStrict) return undefined
-  if (missing.length > 0) return `This run needs more programs: run \`apt-get install ${missing.join(' ')}\`.`
-  return kafkaProblem
+function readOptions() {
+  try {
+    return parseRunOptions(process.argv.slice(2))
+  } catch (error) {
+    return refuse(/** @type {Error} */ (error).message)
+  }
 }
 
-/** Output goes to a log, so that stages do not interleave. It is printed on failure. @param {Stage} stage @returns {Promise<Result>} */
-async function runStage(stage) {
-  const { name, script } = stage
-  if (stage === E2E && browserProblem !== undefined) return { name, ms: 0, passed: 0, failed: 1 }
+/** Says why the tests cannot run. That is checked first, because the stages take minutes. @param {string} reason @returns {never} */
+function refuse(reason) {
+  console.error(reason)
+  console.log('0 passed, 1 failed')
+  process.exit(1)
+}
+
+/** Runs a piece, and records its outcome at once. @param {Piece} piece @returns {Promise<Result>} */
+async function testPiece(piece) {
+  if (piece.stage === 'e2e' && browserProblem !== undefined) return { name: piece.name, ms: 0, passed: 0, failed: 1 }
+  const result = await runPiece(piece)
+  if (result.failed > 0) passes?.forget(piece)
+  else passes?.record(piece, result)
+  return result
+}
+
+/** Output goes to a log, so that stages do not interleave. It is printed on failure. @param {Piece} piece @returns {Promise<Result>} */
+async function runPiece(piece) {
+  const { name, stage } = piece
   const start = performance.now()
-  const log = openSync(logPathOf(stage), 'w')
-  running.add(stage)
+  const log = openSync(logPathOf(piece), 'w')
+  rmSync(reportPathOf(piece), { force: true })
+  running.add(piece)
+  const env = { ...process.env, PLAYWRIGHT_JSON_OUTPUT_FILE: resolve(reportPathOf(piece)) }
   // On Windows, only a shell can start npm. The command has no syntax of any shell.
-  const [status] = await once(spawn(`npm run --silent ${script}`, { shell: true, stdio: ['ignore', log, log] }), 'exit')
-  running.delete(stage)
+  const command = `npm run --silent ${STAGES[stage].script(piece)}`
+  const [status] = await once(spawn(command, { shell: true, stdio: ['ignore', log, log], env }), 'exit')
+  running.delete(piece)
   closeSync(log)
-  const report = readReport(stage)
+  const report = readReport(piece)
   const result = { ...report, ...reports.withOutcome(report, status === 0), name, ms: performance.now() - start }
-  if (result.failed > 0) console.log(`\n── ${name}\n${readFileSync(logPathOf(stage), 'utf8')}`)
+  if (result.failed > 0) console.log(`\n── ${name}\n${readFileSync(logPathOf(piece), 'utf8')}`)
   console.log(formatResult(result))
   return result
 }
 
-/** @param {Stage} stage */
+/** @param {Piece} piece */
 function logPathOf({ name }) {
   return `${REPORTS}/${name}.log`
 }
 
-/** @param {Stage} stage @returns {Report} */
-function readReport({ name, read }) {
+/** @param {Piece} piece */
+function reportPathOf({ name }) {
+  return `${REPORTS}/${name}.json`
+}
+
+/** @param {Piece} piece @returns {Report} */
+function readReport(piece) {
+  const { read } = STAGES[piece.stage]
   if (read === undefined) return { passed: 0, failed: 0 }
   try {
-    return read(JSON.parse(readFileSync(`${REPORTS}/${name}.json`, 'utf8')))
+    return read(JSON.parse(readFileSync(reportPathOf(piece), 'utf8')))
   } catch {
     // A suite without a report did not run.
     return { passed: 0, failed: 1 }
@@ -177,7 +215,7 @@ function readReport({ name, read }) {
 
 function printProgress() {
   const stages = [...running].map(
-    (stage) => `${stage.name}: ${stage.progress?.(readFileSync(logPathOf(stage), 'utf8')) ?? 'running'}`,
+    (piece) => `${piece.name}: ${STAGES[piece.stage].progress?.(readFileSync(logPathOf(piece), 'utf8')) ?? 'running'}`,
   )
   console.log(`  after ${formatSeconds(performance.now()).trim()}, ${stages.join('; ')}`)
 }
@@ -190,7 +228,7 @@ function formatSeconds(ms) {
 /** @param {Result} result */
 function formatResult({ name, ms, passed, failed }) {
   const tests = passed > 0 ? `${String(passed + failed).padStart(7)} tests` : ''
-  return `${failed > 0 ? '✗' : '✓'} ${name.padEnd(9)}${formatSeconds(ms)}${tests}`
+  return `${failed > 0 ? '✗' : '✓'} ${name.padEnd(13)}${formatSeconds(ms)}${tests}`
 }
 
 function printSummary() {
@@ -209,6 +247,11 @@ function printSummary() {
   if (isQuick)
     console.log('`npm test -- --slow` adds lint, formatting, the slow tests, earlier releases and real Kafka.')
   if (!isAll) console.log('`npm test -- --all` adds whole sweeps, repeats, long walks, Firefox and WebKit.')
-  if (browserProblem !== undefined) console.log(`Not run: the browser tests (${E2E.name}). ${browserProblem}`)
-  console.log(`${total.passed} passed, ${total.failed} failed`)
+  if (browserProblem !== undefined) console.log(`Not run: the browser tests (e2e). ${browserProblem}`)
+  const earlier = reports.sum(resumed).passed
+  if (options.resumes)
+    console.log(
+      `Resumed: ${resumed.length} of ${pieces.length} pieces, with ${earlier} tests, had passed on this tree${resumed.length > 0 ? ': ' : ''}${resumed.map(({ name }) => name).join(', ')}.`,
+    )
+  console.log(`${total.passed + earlier} passed, ${total.failed} failed`)
 }
