@@ -63,13 +63,18 @@ interface JsonNode {
   complete?: false
 }
 
+const parseFirst = (lines: string) =>
+  JSON.parse(lines.split('\n')[0]!) as { header: unknown; body: unknown; nodes: JsonNode[] }
+
 describe('a frame that lacks bytes', () => {
   it('is found as the whole frame is, or is called a guess', { tags: 'law' }, async () => {
     for (const { text, spec, name } of framesOf(600)) {
       const { apiKey, version, side } = spec
       for (const chosen of [{}, { apiKey, version, side }]) {
         const [first] = await Array.fromAsync((await findFrames(text, { spec: chosen })).frames)
-        if (first!.sure) expect(first!.spec, name).toMatchObject(spec)
+        // With the rows after a gap, the size proves itself.
+        const isProven = 'apiKey' in chosen && first!.spec.gap !== undefined
+        if (first!.sure || isProven) expect(first!.spec, name).toMatchObject(spec)
       }
     }
   })
@@ -77,13 +82,13 @@ describe('a frame that lacks bytes', () => {
   it('has no value in JSON that the whole frame lacks', { tags: 'law' }, async () => {
     for (const frame of framesOf(1200)) {
       const { shortened, complete, status } = await decodeBoth(frame, 'jsonl')
-      const [json, whole] = [shortened, complete].map((out) => JSON.parse(out.split('\n')[0]!))
+      const [json, whole] = [parseFirst(shortened), parseFirst(complete)]
       expect(status, frame.name).toBe(1)
       expect(json.body, frame.name).toBeNull()
       expect([null, whole.header], frame.name).toContainEqual(json.header)
       const keyOf = ({ space, path }: JsonNode) => `${space} ${path}`
-      const values = new Map((whole.nodes as JsonNode[]).map((node) => [keyOf(node), node.value]))
-      const untrue = (json.nodes as JsonNode[]).filter((node) => {
+      const values = new Map(whole.nodes.map((node) => [keyOf(node), node.value]))
+      const untrue = json.nodes.filter((node) => {
         const saysMissing = node.path.endsWith('undecoded') || (node.complete === false && node.value === null)
         return !saysMissing && values.get(keyOf(node)) !== node.value
       })

@@ -25,12 +25,16 @@ function* generateCaptures(count: number) {
 
 async function readJsonLines<Line>(args: string[], file: Uint8Array): Promise<Line[]> {
   const { out } = await runWith([...args, '-f', 'jsonl'], file)
-  return out.split('\n').flatMap((line) => (line === '' ? [] : JSON.parse(line)))
+  return out.split('\n').flatMap((line) => (line === '' ? [] : (JSON.parse(line) as Line)))
 }
 
-async function listFindings(file: Uint8Array): Promise<{ code: string; message: string }[]> {
+interface Finding {
+  code: string
+}
+
+async function listFindings(file: Uint8Array): Promise<Finding[]> {
   const { out } = await runWith(['summary', '-f', 'json'], file)
-  return out === '' ? [] : JSON.parse(out).findings
+  return out === '' ? [] : (JSON.parse(out) as { findings: Finding[] }).findings
 }
 
 /** These tell only what happened on the wire. With all bytes, a finding that names the cause takes their place. */
@@ -50,7 +54,7 @@ describe('a capture with a snap length', () => {
   it('has no finding that the whole one lacks', { tags: 'law' }, async () => {
     for (const { whole, truncated, name } of generateCaptures(320)) {
       const codes = (await listFindings(whole)).map(({ code }) => code)
-      const isTrue = ({ code }: { code: string }) => codes.includes(code) || SYMPTOMS.includes(code)
+      const isTrue = ({ code }: Finding) => codes.includes(code) || SYMPTOMS.includes(code)
       expect(
         (await listFindings(truncated)).filter((one) => !isTrue(one)),
         name,

@@ -12,8 +12,14 @@ const CUT_BYTES = hexDecode(CUT_IN_VALUE.replace(/\s/g, ''))!
 const RECORD = 'body.TopicData[0].PartitionData[0].Records.batch[0].records[0]'
 const START = String.raw`41 of 268 bytes: "{\"item\":\"lantern\",\"note\":\"fragile`
 
-const decodeJson = async (input: string, ...options: string[]) =>
-  JSON.parse((await runWith(['decode', '-f', 'json', ...options], input)).out).frames[0]
+interface JsonFrame {
+  body: { responses: { partitions: object[] }[] } | null
+  nodes: { path: string }[]
+  problems: { code: string }[]
+}
+
+const decodeJson = async (input: string) =>
+  (JSON.parse((await runWith(['decode', '-f', 'json'], input)).out) as { frames: JsonFrame[] }).frames.at(-1)!
 
 const DELETE_GROUPS = encodeFrame({
   side: 'request',
@@ -41,17 +47,13 @@ describe('a value that is truncated', () => {
 
   it('is undecoded bytes in JSON, which say what they begin', async () => {
     const { nodes, body, problems } = await decodeJson(CUT_IN_VALUE)
-    const node = (path: string) => nodes.find((one: { path: string }) => one.path === path)
+    const node = (path: string) => nodes.find((one) => one.path === path)
     expect(body).toBeNull()
     expect(node(`${RECORD}.value`)).toBeUndefined()
     expect(node(`${RECORD}.undecoded`)).toMatchObject({ complete: false, startOf: `${RECORD}.value` })
     expect(node('body.TopicData[0].PartitionData[0].Records')).toMatchObject({ complete: false, value: null })
     expect(node(`${RECORD}.key`)).not.toHaveProperty('complete')
-    expect(problems.map(({ code }: { code: string }) => code)).toEqual([
-      'size-mismatch',
-      'length-exceeds',
-      'partial-batch',
-    ])
+    expect(problems.map(({ code }) => code)).toEqual(['size-mismatch', 'length-exceeds', 'partial-batch'])
   })
 
   it('cannot be edited', async () => {
@@ -116,6 +118,12 @@ describe('a frame with a gap', () => {
     expect(await decodeJson(read('commit-gap.txt'))).toMatchObject({ header: { correlationId: 9 }, body: null })
   })
 
+  it('is left out of raw frames, where the bytes after the gap would fill it', async () => {
+    const { bytes, notes } = await runWith(['frames', '-f', 'raw'], read('commit-gap.txt'))
+    expect(bytes).toHaveLength(0)
+    expect(notes).toContain('Left out 1 incomplete frame')
+  })
+
   it('is compared with no release', async () => {
     const { out } = await runWith(['decode'], read('api-versions-gap.txt'))
     expect(out).toContain('ApiVersions response')
@@ -128,9 +136,8 @@ describe('a logged frame without its records', () => {
   const LINE = LOG.split('\n').find((line) => /Received FETCH.*correlationId=11,.*373/.test(line))!
 
   it('has all other fields in JSON, and no empty records in their place', async () => {
-    const { frames } = JSON.parse((await runWith(['decode', '-f', 'json'], LINE)).out)
-    const { body } = frames.find(({ problems }: { problems: { code: string }[] }) => problems[0]?.code === 'left-out')
-    expect(body.responses[0].partitions[0]).toMatchObject({ partitionIndex: 1, highWatermark: 68 })
-    expect(body.responses[0].partitions[0]).not.toHaveProperty('records')
+    const partition = (await decodeJson(LINE)).body!.responses[0]!.partitions[0]
+    expect(partition).toMatchObject({ partitionIndex: 1, highWatermark: 68 })
+    expect(partition).not.toHaveProperty('records')
   })
 })

@@ -121,7 +121,10 @@ class GapSplitter {
       if (isCut) {
         const isTooShort = !format && gap.at - last < MIN_FRAME_BYTES && last > 0
         const cut = { length: gap.length, restEnd }
-        this.#runs.push({ start: headStart, end: gap.at, cut, format: isTooShort ? UNRECOGNISED_FORMAT : format })
+        // Without this proof, a size can also be read as a correlation id or as the first field of the chosen body.
+        const isSizeProven = end?.isExact === true && this.chosen.apiKey !== undefined
+        const own = format ?? (isSizeProven ? 'size+header+body' : undefined)
+        this.#runs.push({ start: headStart, end: gap.at, cut, format: isTooShort ? UNRECOGNISED_FORMAT : own })
       }
       this.#addTail(restEnd, resume)
       start = resume

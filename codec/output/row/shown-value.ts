@@ -18,7 +18,7 @@ export function shownValue(layout: Layout, row: number, showSecrets: boolean): s
   if (typeof value === 'string') return quotedText(value)
   if (value instanceof Uint8Array) return `${value.length} bytes: ${hexEncode(value, ' ')}`
   const text = recordText(layout, row)
-  return text === undefined ? valueText(layout, row) : `${text}, ${valueText(layout, row)}`
+  return text === undefined ? valueText(layout, row, showSecrets) : `${text}, ${valueText(layout, row)}`
 }
 
 /** The key or value of a record in quotation marks, if its bytes are readable text. */

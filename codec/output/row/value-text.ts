@@ -16,10 +16,10 @@ import { valueMeaningOf } from './value-meaning.ts'
 const MAX_HEX_BYTES = 32
 
 /** Empty for groups; `26`, `47 (OffsetDelete)`, `"orders"`, `1 element`, `null`, `struct`, `3 bytes: 01 02 03`. */
-export function valueText(layout: Layout, row: number): string {
+export function valueText(layout: Layout, row: number, showSecrets = false): string {
   const shape = layout.shape(row)
   if (shape.code === 'none') return ''
-  const partial = partialText(layout, row)
+  const partial = partialText(layout, row, showSecrets)
   if (partial !== undefined) return partial
   const summary = shape.secret === true ? undefined : summarizeRow(layout, row)
   if (summary !== undefined) return summary
@@ -37,7 +37,7 @@ export function valueText(layout: Layout, row: number): string {
     case 'compactRecords':
       return value instanceof Uint8Array ? byteCount(value.length) : 'null'
     default:
-      return value === null ? 'null' : scalarText(layout, row, value)
+      return value === null ? 'null' : scalarText(layout, row, value, showSecrets)
   }
 }
 
@@ -50,10 +50,10 @@ function formatText(bytes: Uint8Array): string | null {
   return text ? quotedText(text) : null
 }
 
-function scalarText(layout: Layout, row: number, value: Value | undefined): string {
+function scalarText(layout: Layout, row: number, value: Value | undefined, showSecrets: boolean): string {
   if (value === undefined) return ''
   const shape = layout.shape(row)
-  if (shape.secret === true) return MASK
+  if (shape.secret === true && !showSecrets) return MASK
   if (typeof value === 'string')
     return shape.code === 'uuid' ? withMeaning(layout, row, value, value) : quotedText(value)
   if (value instanceof Uint8Array) {

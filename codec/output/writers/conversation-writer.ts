@@ -65,6 +65,8 @@ export class ConversationWriter {
   #timelyNames = 0
   #hasMatches = false
   #writtenFrames = 0
+  /** Those that raw output has left out. */
+  #truncatedFrames = 0
   #unmarkedExchanges = 0
   #notes: ConversationNotes | undefined
   #parts: Uint8Array[] = []
@@ -262,7 +264,9 @@ export class ConversationWriter {
     const missed = [...[...this.#topics.namedLate].slice(this.#timelyNames), ...this.#topics.unnamed]
     const advice = { schemas: schemaAdvice, topics: topicAdvice }
     const ofFilter = (filter && this.#records?.listNotes(filter, this.#hasMatches, missed, advice)) ?? []
-    return [...ofFilter, ...(this.#proxyOrder?.listNotes() ?? []), ...this.#recordNotes.masks.format(secretsAdvice)]
+    const ofFormat =
+      this.#truncatedFrames > 0 ? [describeLeftOut(this.#truncatedFrames)] : this.#proxyOrder?.listNotes()
+    return [...ofFilter, ...(ofFormat ?? []), ...this.#recordNotes.masks.format(secretsAdvice)]
   }
 
   /** What was written since the last call. */
@@ -372,8 +376,10 @@ export class ConversationWriter {
       this.#lines.write(index, bytes, gaps, secrets, position!, facts, mark)
       return
     }
-    const masked = restoreSize(list, index, maskBytes(bytes, secrets), gaps)
     const hasWrongSize = judgeListedSize(list, index, bytes, gaps) === 'wrong-size'
+    // Raw bytes cannot mark a gap, so whatever follows it would complete the frame.
+    if (!this.#packets && !list.isComplete(index) && !hasWrongSize) return void this.#truncatedFrames++
+    const masked = restoreSize(list, index, maskBytes(bytes, secrets), gaps)
     const connection = list.connections[list.connection(index)]!
     const time = list.start + list.time(index)
     this.#parts.push(
@@ -388,3 +394,6 @@ export class ConversationWriter {
     )
   }
 }
+
+const describeLeftOut = (count: number): string =>
+  `Left out ${formatQuantity(count, 'incomplete frame')}, because raw bytes cannot mark what is missing. JSON Lines and pcapng can.`
