@@ -378,7 +378,10 @@ export class ConversationWriter {
     }
     const hasWrongSize = judgeListedSize(list, index, bytes, gaps) === 'wrong-size'
     // Raw bytes cannot mark a gap, so whatever follows it would complete the frame.
-    if (!this.#packets && !list.isComplete(index) && !hasWrongSize) return void this.#truncatedFrames++
+    if (!this.#packets && !list.isComplete(index) && !hasWrongSize) {
+      this.#truncatedFrames++
+      return
+    }
     const masked = restoreSize(list, index, maskBytes(bytes, secrets), gaps)
     const connection = list.connections[list.connection(index)]!
     const time = list.start + list.time(index)
