@@ -1,7 +1,6 @@
 /** Writes a conversation as text, JSON Lines, pcapng or raw frames: filtered, and with its secrets masked. */
 import { listFramelessConnections } from '../../conversation/connection-facts.ts'
 import { concat } from '../../bytes/byte-arrays.ts'
-import { formatQuantity } from '../../bytes/quantities.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import { ExchangeTracker, isFirst } from '../../analysis/exchanges.ts'
 import { type Exchange, matchesFilter } from '../../analysis/filter/filter.ts'
@@ -15,6 +14,7 @@ import { ConversationNotes } from '../../analysis/notes.ts'
 import { maskBytes } from '../../layout/secrets.ts'
 import { PcapngWriter } from '../../sources/capture/write-pcapng.ts'
 import { ExchangeLines } from './exchange-line.ts'
+import { describeLateCloses, describeLeftOutFrames } from './format-notes.ts'
 import { type FramePosition, JsonLines, type LineEvent } from './json-lines.ts'
 import { TransactionQueue } from '../../analysis/filter/transaction-queue.ts'
 import type { RecordFrame } from '../../analysis/facts/record-frame.ts'
@@ -108,10 +108,7 @@ export class ConversationWriter {
 
   /** @internal */
   describeLateCloses(): string[] {
-    const count = this.lateCloses
-    return count === 0
-      ? []
-      : [`"closed" is missing for ${formatQuantity(count, 'connection')} whose last line was already printed.`]
+    return this.lateCloses === 0 ? [] : [describeLateCloses(this.lateCloses)]
   }
 
   /**
@@ -265,7 +262,7 @@ export class ConversationWriter {
     const advice = { schemas: schemaAdvice, topics: topicAdvice }
     const ofFilter = (filter && this.#records?.listNotes(filter, this.#hasMatches, missed, advice)) ?? []
     const ofFormat =
-      this.#truncatedFrames > 0 ? [describeLeftOut(this.#truncatedFrames)] : this.#proxyOrder?.listNotes()
+      this.#truncatedFrames > 0 ? [describeLeftOutFrames(this.#truncatedFrames)] : this.#proxyOrder?.listNotes()
     return [...ofFilter, ...(ofFormat ?? []), ...this.#recordNotes.masks.format(secretsAdvice)]
   }
 
@@ -397,6 +394,3 @@ export class ConversationWriter {
     )
   }
 }
-
-const describeLeftOut = (count: number): string =>
-  `Left out ${formatQuantity(count, 'incomplete frame')}, because raw bytes cannot mark what is missing. JSON Lines and pcapng can.`
