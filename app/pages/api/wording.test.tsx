@@ -2,7 +2,7 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { selectionStore } from '../../document/selection.ts'
-import { find, findAll, grid, renderApp, row, textOf, tree, type } from '../../testing/render-app.tsx'
+import { clickAndLoad, find, findAll, grid, renderApp, row, textOf, tree, type } from '../../testing/render-app.tsx'
 
 const TOPIC_ID = 'body.TopicData[0].TopicId'
 const VALUE = 'body.TopicData[0].PartitionData[0].Records.batch[0].records[0].value'
@@ -11,7 +11,7 @@ test('Share says that the link has a frame that was opened in the editor', async
   const user = await renderApp('?paste#hex=0000001c000300090000000100046d696e650002076f72646572730001000000')
   await user.click(await screen.findByRole('button', { name: 'Open in editor' }))
   await screen.findByRole('button', { name: 'Values: yours' })
-  await user.click(screen.getByRole('button', { name: 'Share' }))
+  await clickAndLoad(screen.getByRole('button', { name: 'Share' }))
   await screen.findByText(/The link opens version 9 with your request/)
 })
 
