@@ -5,7 +5,7 @@ import { maskLogin } from '../../conversation/frame-secrets.ts'
 import { clientIdOf, kindOfFormat } from '../../conversation/listed-spec.ts'
 import type { FoundFrame } from '../../diagnose/find/found-frame.ts'
 import { hasHeader, hasSize } from '../../frame/frame-spec.ts'
-import { judgeUnfinished } from '../../frame/unfinished-frame.ts'
+import { judgeUnfinished, type UnfinishedFrame } from '../../frame/unfinished-frame.ts'
 import { isGuessedRecord } from '../../input/format-input.ts'
 import type { ConnectionEnd, InputConnection } from '../../input/model/parsed-input.ts'
 import { toLoneValue } from '../../input/secrets/secret-values.ts'
@@ -21,8 +21,11 @@ const MAX_PRESERVED_ID = 1 << 18
 
 const ALWAYS_LISTED: readonly FrameKind[] = ['message', 'sasl-token', 'record-batch', 'printed-record']
 
-const hasWrongSize = ({ bytes, spec, sure }: Omit<FoundFrame, 'layout'>): boolean =>
-  (sure || spec.side === 'request') && judgeUnfinished(bytes, spec) === 'wrong-size'
+/** For a frame with fewer bytes than its size declares. A guessed API can show only that it is sound so far. */
+function judgeShort({ bytes, spec, sure }: Omit<FoundFrame, 'layout'>): UnfinishedFrame | undefined {
+  const unfinished = judgeUnfinished(bytes, spec)
+  return sure || spec.side === 'request' || unfinished === 'truncated' ? unfinished : undefined
+}
 
 /** The size that a frame with gaps states. */
 const sizeWithGaps = ({ spec, withRest }: Omit<FoundFrame, 'layout'>): number | undefined =>
@@ -92,14 +95,18 @@ export class FrameLister {
       frame.withRest?.holes.map(({ at, length = 0 }) => ({ at, length })) ??
       frame.holes.map((at) => ({ at, length: 0 }))
     if (time !== undefined) list.hasTimes = true
+    // A dump that just ends has no hole.
+    const isShort = isListed && hasSize(spec) && int32At(bytes, 0) + 4 > bytes.length && frame.holes.length === 0
+    const unfinished = isShort ? judgeShort(frame) : undefined
+    const lacksEnd = unfinished === 'truncated'
     const index = list.add({
       connection: connection.index,
       kind,
       isResponse: spec.side ? spec.side === 'response' : frame.direction === 'server',
-      isComplete: frame.holes.length === 0,
+      isComplete: frame.holes.length === 0 && !lacksEnd,
       gaps,
       time: (this.#time = time ?? this.#time),
-      size: frame.incomplete?.size ?? sizeWithGaps(frame) ?? bytes.length,
+      size: frame.incomplete?.size ?? sizeWithGaps(frame) ?? (lacksEnd ? 4 + int32At(bytes, 0) : bytes.length),
       apiKey,
       version,
       correlationId,
@@ -111,10 +118,7 @@ export class FrameLister {
       list.guessed.add(index)
       list.addCaveat('guessed-api')
     }
-    // A dump that just ends has no hole.
-    const isShort = spec.format === 'size+header+body' && int32At(bytes, 0) + 4 > bytes.length
-    if (isListed && isShort && frame.holes.length === 0)
-      list.addCaveat(hasWrongSize(frame) ? 'wrong-size' : 'truncated-frame')
+    if (isShort && !lacksEnd) list.addCaveat(unfinished === 'wrong-size' ? unfinished : 'truncated-frame')
     // Asking a printed record for its secrets would decode it.
     if (!printed && frame.hasSecrets) list.specsWithSecrets.set(index, spec)
     if (frame.isResponseOmitted) list.loggedAlone.add(index)
