@@ -12,6 +12,7 @@ import {
   DIFFERENCE_LABELS,
   formatDeparture,
   formatProblem,
+  type FoundFrame,
   type FrameSpec,
   InputError,
   type Layout,
@@ -70,6 +71,7 @@ interface Input {
   readonly bytes: Uint8Array
   readonly spec: FrameSpec
   readonly sure: boolean
+  readonly marks: FoundFrame['marks']
   readonly layouts: readonly Layout[]
   readonly counts: CaveatCounts
 }
@@ -146,7 +148,8 @@ async function readInput(file: string, option: string, args: Arguments, io: Io):
         io.note(`${file} has several frames; this is the first. --${option} chooses another.`)
       for (const problem of diagnosis.problems)
         if (OVERRULED_OPTIONS.includes(problem.code)) io.note(`${file}: ${formatProblem(problem)}`)
-      return { bytes, sure: frame.found.sure, spec: diagnosis.spec, layouts: spaces, counts: countFrame(frame, found) }
+      const { sure, marks } = frame.found
+      return { bytes, sure, marks, spec: diagnosis.spec, layouts: spaces, counts: countFrame(frame, found) }
     }
   } catch (error) {
     throw error instanceof InputError ? new UsageError(`${file}: ${error.message}`) : error

@@ -80,7 +80,7 @@ export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll
     }
     const matches = matchSiblings({ tree: treeA, nodes: nodesA }, { tree: treeB, nodes: nodesB })
     const matched = new Set(matches.values())
-    const [lacksA, lacksB] = [!isWhole(left), !isWhole(right)]
+    const [lacksA, lacksB] = [mayLackFields(left), mayLackFields(right)]
     let [next, isReordered] = [0, false]
     const visitRemoved = (): void => {
       while (next < nodesA.length && !matched.has(nodesA[next]!)) visit(nodesA[next++], undefined, depth, lacksB)
@@ -100,6 +100,10 @@ export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll
 }
 
 const isWhole = (node: Node | undefined): boolean => !node || node.layout.isWhole(node.row)
+
+/** Bytes that are not recognised can be the rest of a frame. */
+const mayLackFields = (node: Node): boolean =>
+  !isWhole(node) || node.layout.problems.some(({ code }) => code === 'not-recognised')
 
 const isNull = ({ layout, row }: Node): boolean => layout.value(row) === null
 

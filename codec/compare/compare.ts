@@ -139,11 +139,14 @@ interface GuessedFrame {
   readonly bytes: Uint8Array
   readonly spec: FrameSpec
   readonly sure: boolean
+  /** What only the text around it shows to be secret. */
+  readonly marks?: readonly unknown[] | undefined
 }
 
 /** A response does not name its API. If its spec is a guess, it is most likely of the same kind as the sound frame beside it. */
 export function borrowSpec(frame: GuessedFrame, other: Omit<GuessedFrame, 'sure'>): FrameSpec | undefined {
   const fits = (bytes: Uint8Array, spec: FrameSpec): boolean => !findError(decodeAs(bytes, spec))
-  if (frame.sure || !fits(other.bytes, other.spec)) return undefined
+  // Another layout would have no such marks.
+  if (frame.sure || frame.marks?.length || !fits(other.bytes, other.spec)) return undefined
   return !fits(frame.bytes, frame.spec) || fits(frame.bytes, other.spec) ? other.spec : undefined
 }

@@ -62,7 +62,10 @@ export function findMistakes(a: readonly Layout[], b: readonly Layout[]): Mistak
   return { mistakes, departure, repair }
 }
 
-function diagnoseFrame({ bytes, subject, problems }: Layout): Diagnosis | undefined {
+function diagnoseFrame(layout: Layout): Diagnosis | undefined {
+  const { bytes, subject, problems } = layout
+  // A diagnosis would quote the size and the header.
+  if (bytes.length > 0 && layout.shape(layout.at(0)).secret === true) return undefined
   const hasGap = problems.some(({ code }) => code === 'gap')
   if (subject.kind !== 'frame' || subject.hasSize === false || hasGap) return undefined
   const { side, apiKey, version } = subject

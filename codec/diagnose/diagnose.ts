@@ -58,6 +58,8 @@ import {
   UNRECOGNISED_FORMAT,
   usualHeaderVersion,
 } from '../frame/frame-spec.ts'
+import { withMarks } from '../frame/choose-format.ts'
+import { ALL_ROWS } from '../nested/secrets/echoed-secrets.ts'
 import { decodePlain } from '../frame/decode.ts'
 import { remarksOn } from './remarks.ts'
 import { isCompleteSpec, recognise, type Recognised } from './recognise/recognise.ts'
@@ -127,10 +129,11 @@ export function diagnose(
   const { opened: layout } = probe
   const proposed =
     hasNoFrame || spec.gap ? [] : withDoubts(probe, explanationsOf(probe, others, chosen, expectedId, request))
-  const explanations = proposed.filter((one) => !quotesSecret(one, layout))
+  const masked = isMasked === true ? withMarks(layout, [[ALL_ROWS, 'secret']]) : layout
+  const explanations = proposed.filter((one) => !quotesSecret(one, masked))
   const causes = explanations.filter(({ doubt }) => doubt !== 'cut')
   const cause = rootCauseOf(plain, causes, foreign, lacksSize)
-  const rootCause = cause && maskCause(cause, plain, layout)
+  const rootCause = cause && maskCause(cause, plain, masked)
   // With a known cause, an odd name is only one of its consequences.
   const isExplained = rootCause !== undefined && rootCause.code === causes[0]?.code
   // A refusal that has its v0 body is only decoded in the wrong version.
@@ -145,7 +148,7 @@ export function diagnose(
     problems: layout.problems,
     ...strictBreaks(plain, foreign),
     ...(rootCause ? { rootCause, consequences: consequencesOf(layout.problems, rootCause, causes[0]) } : {}),
-    explanations: explanations.map((one) => withSecrets(one, layout)),
+    explanations: explanations.map((one) => withSecrets(one, masked)),
     remarks,
     ...(foreign ? { foreign } : {}),
     steps: meter.steps + layout.steps,

@@ -6,6 +6,7 @@ import { uint16At } from '../bytes/numbers.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
 import { Graft, shapeIndex } from '../layout/graft.ts'
 import { Layout } from '../layout/layout.ts'
+import { hasSecrets } from '../layout/secrets.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import type { Tape } from '../layout/tape.ts'
 import { childRows } from '../message/value.ts'
@@ -60,7 +61,8 @@ export function openValues(layout: Layout, options: ValueOptions = {}, origin = 
   // Formats can be chosen for the new rows too.
   const isForNewRows = ([path, name]: [string, string]): boolean =>
     path.includes('payload') || (isAlone && secrecyOfFormat(name) !== undefined)
-  if (tape !== layout.tape && [...(subject.formats ?? [])].some(isForNewRows))
+  const hasLostMarks = isAlone && hasSecrets(layout)
+  if (tape !== layout.tape && (hasLostMarks || [...(subject.formats ?? [])].some(isForNewRows)))
     tape = opened(new Layout(tape, subject, layout.origin), subject.formats).tape
   return new Layout(
     tape,

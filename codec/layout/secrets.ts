@@ -4,6 +4,7 @@ import type { Range } from '../bytes/range.ts'
 import type { Layout } from './layout.ts'
 import { contentStart } from './read-value.ts'
 import type { NodeShape } from './shape.ts'
+import { isSoundSoFar } from './sound-so-far.ts'
 
 /** Shown in place of a password or token of any length. */
 export const MASK = '\u2022'.repeat(8)
@@ -65,7 +66,8 @@ export function secretsIn(layout: Layout, row = 0): Range[] {
   for (let at = row; at < last; at++) {
     const shape = layout.shape(at)
     if (shape.secret !== true) continue
-    const start = contentStart(shape, layout.bytes, layout.start(at))
+    const coding = shape.startOf && isSoundSoFar(layout.tape) ? shape.startOf : shape
+    const start = contentStart(coding, layout.bytes, layout.start(at))
     const end = layout.end(at)
     if (start >= 0 && start < end) ranges.push(toSecretRange(start, end, secrecyOf([shape])!))
   }

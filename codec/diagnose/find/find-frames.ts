@@ -206,7 +206,7 @@ export function diagnoseFound(frame: FoundFrame, chosen: Parameters<typeof diagn
     frame.bytes,
     frame.printed?.part === 'key'
       ? frame.spec
-      : { ...frame.spec, ...chosen, expectedCorrelationId: frame.expectedCorrelationId },
+      : { ...frame.spec, ...chosen, expectedCorrelationId: frame.expectedCorrelationId, isMasked },
     { ...frame, layout: plainLayouts.get(frame.layout) ?? frame.layout },
   )
   const diagnosis = withMarksOf(frame, found)

@@ -20,7 +20,11 @@ import { findFirstFrame } from '../split/first-frame.ts'
 import { hasSizes, innerGaps, type Tail } from '../split/split-gaps.ts'
 import { MIN_SURE_RESPONSE, SIZE_PRIORS } from '../weights.ts'
 
-export type ChunkWithTail = InputChunk & { readonly tail?: Tail }
+export type ChunkWithTail = InputChunk & {
+  readonly tail?: Tail
+  /** In place of `tail`, if the chosen layout reads all bytes as one. */
+  readonly unsplitTail?: Tail | undefined
+}
 
 /** A larger offset is rather an address, so it does not say how much is missing. */
 const MAX_FILE_OFFSET = 2 ** 27
@@ -34,7 +38,8 @@ const MIN_SCORES = { beforeFrame: 24, inDoubt: -10 }
 /** The same chunk, unless its first frame begins later. Then it has a `tail`, and a hole for the missing rows. */
 export function withMissingStart(chunk: InputChunk, form: InputForm, chosen: Chosen): ChunkWithTail {
   const { firstOffset, holes } = chunk
-  if (firstOffset === undefined || !hasSizes(chosen) || areFrames(chunk.bytes)) return chunk
+  if (firstOffset === undefined || areFrames(chunk.bytes)) return chunk
+  if (!hasSizes(chosen)) return { ...chunk, unsplitTail: withMissingStart(chunk, form, {}).tail }
   const bytes = plainBytes(chunk.bytes)
   const gaps = innerGaps(holes, bytes.length)
   const run = bytes.subarray(0, gaps[0]?.at)

@@ -22,10 +22,11 @@ export function mayHideSecret(
   frame: IdentifiedFrame,
   followsLogin: boolean,
 ): boolean {
-  const { tail, firstOffset } = chunk
+  const { tail, unsplitTail, firstOffset } = chunk
   const { bytes, start } = part
   if (firstOffset === undefined) return false
   // Nothing shows which frame it is the rest of. Only records rule out a password.
+  if (unsplitTail && !unsplitTail.isMessage && !unsplitTail.precedesBatch) return true
   if (tail && !tail.isMessage && start < tail.end) return part.format === UNRECOGNISED_FORMAT && !tail.precedesBatch
   const [best] = frame.candidates
   const isConvincing =

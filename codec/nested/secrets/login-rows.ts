@@ -2,9 +2,10 @@
  * Finds the rows that may hold a password or a token because a SASL login is malformed, or is decoded as something
  * else.
  */
-import { uint16At } from '../../bytes/numbers.ts'
+import { int32At, uint16At } from '../../bytes/numbers.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { messageOfShape, type NodeShape } from '../../layout/shape.ts'
+import { isSoundSoFar } from '../../layout/sound-so-far.ts'
 import type { Tape } from '../../layout/tape.ts'
 import { startsValidRecords } from '../../records/valid-records.ts'
 import { isPlainText } from '../row-helpers.ts'
@@ -33,14 +34,16 @@ type MayBeSecret = (shape: NodeShape, start: number) => boolean
 /**
  * A test for the rows to mask: in a login request that is malformed or decoded as something else, all that may be part
  * of its token; in other broken bytes with a handshake or login among their frames, all that is undecoded. Undefined if
- * there is no login, or if it decodes cleanly. `isDecodedAsLogin`: the bytes are decoded as SaslAuthenticate.
+ * there is no login, or if it decodes cleanly as far as it goes. `isDecodedAsLogin`: the bytes are decoded as SaslAuthenticate.
  */
 export function loginRows(tape: Tape, isDecodedAsLogin: boolean): MayBeSecret | undefined {
   const { problems, bytes } = tape
   const broken = problems.some(({ severity }) => severity !== 'info')
   const login = findLoginHeader(bytes)
+  if (login === undefined && hasLaterToken(tape)) return ({ code }) => CONTENT_CODES.has(code)
   if (login === undefined) return broken && containsLogin(bytes) ? isUndecoded : undefined
   if (startsValidRecords(bytes)) return undefined
+  if (isDecodedAsLogin && isSoundSoFar(tape)) return undefined
   if (!broken && (isDecodedAsLogin || !isMisreadLogin(tape, login))) return undefined
   const clientId = isDecodedAsLogin ? login + CLIENT_ID_OFFSET : -1
   return (shape, start) => (CONTENT_CODES.has(shape.code) ? start !== clientId : isInBody(shape))
@@ -102,6 +105,20 @@ function containsLogin(bytes: Uint8Array): boolean {
     if (size < 0) return false
     if (startsRequest(bytes, at + 4, AUTHENTICATE) || startsRequest(bytes, at + 4, HANDSHAKE)) return true
     at += 4 + size
+  }
+  return false
+}
+
+/** A request header with a null client id, without the size. */
+const MIN_REQUEST_SIZE = 10
+
+/** Whether several frames are read as one value, and a later one is a login. */
+function hasLaterToken(tape: Tape): boolean {
+  const { bytes } = tape
+  if (tape.length > 1 && tape.shape(1).region === 'frame') return false
+  for (let at = 0; at + 4 <= bytes.length && int32At(bytes, at) >= MIN_REQUEST_SIZE;) {
+    at += 4 + int32At(bytes, at)
+    if (startsRequest(bytes, at + 4, AUTHENTICATE)) return startsWithClientId(bytes.subarray(at + 4 + CLIENT_ID_OFFSET))
   }
   return false
 }
