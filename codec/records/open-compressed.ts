@@ -71,7 +71,7 @@ function layOutContent(layout: Layout, holder: CompressedRecords, content: Decom
   const kind = stopsEarly ? identifyStream(compressed, holder.codec, holder.magic) : undefined
   const labelsOf = ({ length }: Uint8Array) =>
     [
-      `${holder.codec}, ${isPartial ? 'truncated: ' : ''}${formatCompressedSizes(size, length)}`,
+      `${holder.codec}, ${isPartial ? 'truncated: ' : ''}${formatCompressedSizes(size, length, !isPartial)}`,
       'decompressed',
     ] as const
   // Raw snappy has no signature, so its decoder gets a few meaningless bytes out of another format.

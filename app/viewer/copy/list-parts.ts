@@ -54,12 +54,13 @@ function listFrameParts(frame: Frame, bodyLabel: string): OfferedPart[] {
     label: elementName(one.layout, one.part.row),
   }))
   // A batch of one record decompresses to that record, whose name says more.
-  const hasContent = content && !around.some((one) => hasSameBytes(one, { layout: content }))
+  const hasContent =
+    content && content.bytes.length > 0 && !around.some((one) => hasSameBytes(one, { layout: content }))
   const candidates: Candidate[] = [
     { kind: 'frame', label: title, layout: state.layout },
     ...(body ? [{ kind: 'body', label: bodyLabel, layout, part: body } as const] : []),
     ...around.filter((one) => !one.layout.origin),
-    ...(hasContent ? [{ kind: 'decompressed', label: 'Decompressed', layout: content } as const] : []),
+    ...(hasContent ? [{ kind: 'decompressed', label: nameContent(content), layout: content } as const] : []),
     ...around.filter((one) => one.layout.origin),
     ...(selected && selected.part.start < selected.part.end ? [describeSelection(selected)] : []),
   ]
@@ -135,3 +136,5 @@ export function findFirstPart<T extends OfferedPart>(
   const innermost = around.findLast(({ kind }) => kind !== 'body') ?? around[0]
   return innermost ?? parts.find(({ isSelected }) => isSelected) ?? frame
 }
+
+const nameContent = (content: Layout): string => (content.isWhole(0) ? 'Decompressed' : 'Decompressed start')

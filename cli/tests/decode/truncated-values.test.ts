@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import { applyEdit, decodeFrame, encodeFrame, hexDecode, hexEncode } from '../../../codec/index.ts'
+import { applyEdit, decodeFrame, encodeFrame, encodeRecords, hexDecode, hexEncode } from '../../../codec/index.ts'
 import { findLeak, MESSAGE_KINDS, plantRecord, RECORD_KINDS } from '../../../codec/testdata/planted-secrets.ts'
 import { runWith } from '../../testing/fake-io.ts'
 
@@ -139,5 +139,23 @@ describe('a logged frame without its records', () => {
     const partition = (await decodeJson(LINE)).body!.responses[0]!.partitions[0]
     expect(partition).toMatchObject({ partitionIndex: 1, highWatermark: 68 })
     expect(partition).not.toHaveProperty('records')
+  })
+})
+
+describe('a dump that just ends', () => {
+  it('is listed as truncated, with its own size and a minimum of records', async () => {
+    const { out } = await runWith(['frames', '--filter', 'incomplete'], CUT_IN_VALUE)
+    expect(out).toContain('391 B, truncated')
+    expect(out).toContain('0 records (+1 or more truncated)')
+    const line: unknown = JSON.parse((await runWith(['frames', '-f', 'jsonl'], CUT_IN_VALUE)).out)
+    expect(line).toMatchObject({ size: 391, complete: false, hasMoreRecords: true })
+  })
+
+  it('gives only a minimum for the size of compressed records', async () => {
+    const records = [{ key: null, value: CUT_BYTES }]
+    const batch = await encodeRecords([{ attributes: 1, records }])
+    const decodeStart = async (end: number) => (await runWith(['decode'], hexEncode(batch.subarray(0, end)))).out
+    expect(await decodeStart(66)).toContain('5 bytes on the wire, too few to decompress')
+    expect(await decodeStart(-4)).toMatch(/on the wire, at least \d+ uncompressed/)
   })
 })

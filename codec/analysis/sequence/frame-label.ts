@@ -22,7 +22,7 @@ export function labelFrame(layout: Layout, lacksRecords?: boolean): LabelPart[] 
   const context = contextOf(layout, lacksRecords)
   if (apiKey === undefined) return labelBare(context)
   const picked = join(picksOf(apiName(apiKey), side === 'response').map((pick) => pick(context)))
-  if (side === 'response') return picked.length > 0 ? picked : [text('no error')]
+  if (side === 'response') return picked.length > 0 || !layout.isWhole(0) ? picked : [text('no error')]
   const group = name('GroupId')(context)
   const namesGroup = picked.some(({ path }) => path === group[0]?.path)
   return group.length === 0 || namesGroup ? picked : join([group, picked])

@@ -230,3 +230,21 @@ describe('partitions without their topic', () => {
     expect(textOf(errorsOf(partOf([0, 0], [5, 1])))).toBe('LEADER_NOT_AVAILABLE for PartitionIndex 1')
   })
 })
+
+describe('the label of a truncated frame', () => {
+  it.each([
+    ['Produce', 'request', 9],
+    ['Fetch', 'response', 12],
+    ['FindCoordinator', 'request', 6],
+    ['ConsumerGroupHeartbeat', 'request', 1],
+    ['ConsumerGroupHeartbeat', 'response', 1],
+  ] as const)('has nothing empty that the whole %s %s fills', (name, side, version) => {
+    const whole = example(name, side, version)
+    const { bytes, subject } = whole
+    const spec = { format: 'size+header+body', side, apiKey: subject.apiKey, version } as const
+    const labels = Array.from(bytes.keys(), (end) => textOf(labelFrame(decodeAs(bytes.subarray(0, end), spec))))
+    const ownLabels = labels.filter((label) => label !== textOf(labelFrame(whole)))
+    expect(ownLabels.filter((label) => /\[\]|\b0 records|no error/.test(label))).toEqual([])
+    expect(labels.at(-1)).not.toBe('')
+  })
+})

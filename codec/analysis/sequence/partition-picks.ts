@@ -22,6 +22,7 @@ import {
   shorten,
   text,
   valueAt,
+  wholeElementsOf,
 } from './picks.ts'
 
 function topicIn(context: PickContext, struct: number): string {
@@ -162,7 +163,9 @@ export const assignment =
     const { layout } = context
     const row = find(context, names)
     if (row < 0 || layout.value(row) === null || (layout.value(row) === 0 && !showsEmpty)) return []
-    const structs = childrenOf(context, row, 'element')
+    const structs = wholeElementsOf(context, row)
+    const isWhole = layout.isWhole(row)
+    if (!isWhole && structs.length === 0) return []
     const items = structs.map((struct) => {
       const array = childNamed(context, struct, PARTITION_LIST)
       const numbers = array < 0 ? [] : childrenOf(context, array, 'element').map((one) => Number(layout.value(one)))
@@ -176,7 +179,7 @@ export const assignment =
     })
     return [
       ...(before === '' ? [] : [text(`${before} `)]),
-      ...countAssigned(context, structs),
+      ...(isWhole ? countAssigned(context, structs) : []),
       ...(items.length === 0 ? [valueAt(context, row, '[]')] : list(items, items.length, ', ')),
     ]
   }

@@ -80,6 +80,9 @@ export const find = (context: PickContext, names: string): number => findNamed(c
 export const childrenOf = ({ layout }: PickContext, row: number, role: string): number[] =>
   layout.children(row).filter((child) => layout.shape(child).role === role)
 
+export const wholeElementsOf = (context: PickContext, array: number): number[] =>
+  childrenOf(context, array, 'element').filter((row) => context.layout.isWhole(row))
+
 export const childNamed = ({ layout }: PickContext, row: number, names: RegExp): number =>
   layout.children(row).find((child) => names.test(layout.shape(child).name)) ?? -1
 
@@ -90,9 +93,11 @@ export function formatRow(context: PickContext, row: number, table?: string): st
   const value = context.layout.value(row)
   if (value === null) return null
   if (isArray(context, row)) {
-    const items = childrenOf(context, row, 'element')
+    const items = wholeElementsOf(context, row)
+    const isWhole = context.layout.isWhole(row)
+    if (!isWhole && items.length === 0) return null
     const shown = items.slice(0, MAX_NUMBERS).map((item) => formatRow(context, item, table))
-    const list = [...shown, ...(items.length > MAX_NUMBERS ? ['…'] : [])].join(', ')
+    const list = [...shown, ...(items.length > MAX_NUMBERS || !isWhole ? ['…'] : [])].join(', ')
     return typeof context.layout.value(items[0] ?? row) === 'string' || table !== undefined ? list : `[${list}]`
   }
   if (context.layout.shape(row).secret === true) return MASK
@@ -242,7 +247,9 @@ export const records: Picker = (context) => {
   const countRow = first === undefined ? -1 : childNamed(context, first, /^recordCount$/)
   const total =
     number > described || kinds.size === 0 ? counted(context, countRow < 0 ? row : countRow, number, 'record') : []
-  return join([total, list([...kinds.values()], kinds.size, ', ')])
+  const isMinimum = total.length > 0 && !layout.isWhole(row)
+  if (isMinimum && number === 0) return []
+  return join([isMinimum ? [text('at least '), ...total] : total, list([...kinds.values()], kinds.size, ', ')])
 }
 
 function describeRecord(context: PickContext, format: string, part: string): LabelPart[] {

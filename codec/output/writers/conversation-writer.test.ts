@@ -81,8 +81,8 @@ it('pairs the response to a truncated request', () => {
 })
 
 it.each([
-  [20, '0 records (+2 truncated)'],
-  [records.length - 30, '0 records (+1 truncated)'],
+  [20, '0 records (+2 or more truncated)'],
+  [records.length - 30, '0 records (+1 or more truncated)'],
 ])('counts the records of a batch that lacks %i bytes', (missing, count) => {
   expect(writeExchange({ filter: parseFilter('records') }, missing).text()).toContain(count)
   expect(writeExchange({ filter: parseFilter('-records'), format: 'raw' }, missing).text()).toBe('')

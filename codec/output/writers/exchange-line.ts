@@ -133,8 +133,10 @@ export function describeRecords(facts: readonly FrameFacts[], format: (count: nu
   const records = facts.reduce((sum, one) => sum + one.records, 0)
   const truncated = facts.reduce((sum, one) => sum + (one.truncatedRecords ?? 0), 0)
   if (records + truncated === 0) return ''
-  const count = `${format(records)} record${records === 1 ? '' : 's'}${truncated === 0 ? '' : ` (+${format(truncated)} truncated)`}`
-  return facts.some((one) => one.hasMoreRecords) ? `at least ${count}` : count
+  const count = `${format(records)} record${records === 1 ? '' : 's'}`
+  const isMinimum = facts.some((one) => one.hasMoreRecords)
+  if (truncated > 0) return `${count} (+${format(truncated)}${isMinimum ? ' or more' : ''} truncated)`
+  return isMinimum ? `at least ${count}` : count
 }
 
 function nameOf({ list, request, response }: Exchange): string {

@@ -66,6 +66,6 @@ export function openedStep(content: Layout): DerivationStep | undefined {
   const onWire = layout.content(row)?.length ?? layout.end(row) - layout.start(row)
   return {
     about: isCodec(codec) ? codec : 'opened',
-    text: `${formatCompressedSizes(onWire, content.bytes.length)}; offsets count from the first decompressed byte.`,
+    text: `${formatCompressedSizes(onWire, content.bytes.length, layout.isWhole(row))}; offsets count from the first decompressed byte.`,
   }
 }
