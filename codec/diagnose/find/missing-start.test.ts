@@ -220,8 +220,12 @@ describe.each([0x40, 0x1000, 0x7ffd_1234_0010])('a dump at %i reads as it does a
 
   it('if no whole frame follows', () => expectSame(concat([FIRST.subarray(2 * ROW), heartbeat(4).subarray(0, 30)])))
 
-  it('if the user has chosen a layout without sizes', () =>
-    expectSame(concat([FIRST.subarray(2 * ROW), heartbeat(4)]), { spec: { format: 'reading:text' } }))
+  it('if the user has chosen a layout without sizes, but is masked, because it can end a password', async () => {
+    const bytes = concat([FIRST.subarray(2 * ROW), heartbeat(4)])
+    const { holes, frames } = await read(dumpAt(bytes, address), { spec: { format: 'reading:text' } })
+    expect(holes).toEqual([])
+    expect(frames).toMatchObject([{ start: 0, bytes, spec: { format: 'reading:text' }, marks: [['*', 'secret']] }])
+  })
 })
 
 it('plain hex in words has no gap, whatever its lines begin with', async () => {
