@@ -35,6 +35,8 @@ export interface Run {
   readonly cut?: Cut
   /** Set if the bytes around it show what it is. */
   readonly format?: Format
+  /** Whether it is one frame, whose size leads across its gaps to the next. */
+  readonly isSizeProven?: boolean
 }
 
 /** The bytes before the first whole frame or batch of a dump. */
@@ -123,8 +125,8 @@ class GapSplitter {
         const cut = { length: gap.length, restEnd }
         // Without this proof, a size can also be read as a correlation id or as the first field of the chosen body.
         const isSizeProven = end?.isExact === true && this.chosen.apiKey !== undefined
-        const own = format ?? (isSizeProven ? 'size+header+body' : undefined)
-        this.#runs.push({ start: headStart, end: gap.at, cut, format: isTooShort ? UNRECOGNISED_FORMAT : own })
+        const own = isTooShort ? UNRECOGNISED_FORMAT : format
+        this.#runs.push({ start: headStart, end: gap.at, cut, format: own, isSizeProven })
       }
       this.#addTail(restEnd, resume)
       start = resume
