@@ -35,6 +35,7 @@ export const API = {
   DescribeQuorum: 55,
   AlterPartition: 56,
   Envelope: 58,
+  FetchSnapshot: 59,
   DescribeCluster: 60,
   BrokerRegistration: 62,
   BrokerHeartbeat: 63,

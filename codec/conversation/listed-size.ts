@@ -3,6 +3,7 @@ import { int32At } from '../bytes/numbers.ts'
 import { withSize } from '../frame/omitted-size.ts'
 import { judgeUnfinished, type UnfinishedFrame } from '../frame/unfinished-frame.ts'
 import type { FrameList } from './frame-list.ts'
+import { holdsRecords } from './frame-secrets.ts'
 import { SIZE_LENGTH } from './frame-start.ts'
 import { lacksSize, omitsSize, specOf } from './listed-spec.ts'
 import type { Gap } from './partial-frame.ts'
@@ -41,3 +42,7 @@ export function isMalformedWithOddSize(
   if (unfinished !== undefined) return unfinished !== 'truncated'
   return !list.guessed.has(index) && (hasBrokenFields || !omitsSize(list, index, bytes))
 }
+
+/** Whether the missing part of a message can have batches. Those that a log omits have a caveat of their own. */
+export const mayLackRecords = (list: FrameList, index: number): boolean =>
+  list.isTruncated(index) && holdsRecords(list, index) && !list.withoutRecords.has(index)

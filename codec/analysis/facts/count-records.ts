@@ -10,8 +10,9 @@ const batches = new BatchCursor()
 /**
  * Counts the records in the batches of a row. Control records and truncated batches do not count: a broker ends a Fetch response
  * at the size limit, and the consumer fetches that batch again. False if the count is only a minimum.
+ * `isAligned`: whether the row begins with a batch, which a piece of a snapshot need not.
  */
-export function countRowRecords(bytes: Uint8Array, row: PartitionRow): boolean {
+export function countRowRecords(bytes: Uint8Array, row: PartitionRow, isAligned = true): boolean {
   const { start, end } = row
   let isExact = true
   for (batches.open(bytes, start, end); batches.next();) {
@@ -24,7 +25,7 @@ export function countRowRecords(bytes: Uint8Array, row: PartitionRow): boolean {
     if (!isTruncated) row.records += count
   }
   // A first batch that is truncated before its count has at least one.
-  if (start < end && batches.start === start && end - start < BATCH_HEADER) row.declaredRecords = 1
+  if (isAligned && start < end && batches.start === start && end - start < BATCH_HEADER) row.declaredRecords = 1
   return isExact
 }
 
