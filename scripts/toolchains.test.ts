@@ -47,7 +47,7 @@ it.each([
   ['.python-version', Python.minVersion],
   ['.github/actions/toolchains/action.yml', `java-version: ${JDK.minVersion}`],
   ['.github/actions/toolchains/action.yml', `MAVEN_VERSION: ${Maven.minVersion}.`],
-  ...['pages', 'release', 'test'].map((name) => [`.github/workflows/${name}.yml`, `python:${Python.minVersion}-`]),
+  ['.github/workflows/shards.yml', `python:${Python.minVersion}-`],
 ])('%s asks for the same version: %j', (file, text) => {
   expect(readFileSync(file, 'utf8')).toContain(text)
 })
