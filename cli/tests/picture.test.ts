@@ -102,9 +102,10 @@ describe('picture', () => {
   })
 
   it('draws a broken frame, and says what is wrong', async () => {
-    const { status, out, notes } = await picture(produce().slice(0, 120))
+    const { status, out, notes } = await picture(produce().slice(0, 125))
     expect(status).toBe(1)
-    expect(out).toContain('>undecoded</text>')
+    expect(out).toContain('>value</text>')
+    expect(out).toContain('5 of 30 bytes')
     expect(notes).toContain('size declares 241 bytes')
   })
 

@@ -7,6 +7,7 @@ import { int16At, int32At } from '../../bytes/numbers.ts'
 import { MAX_FRAME_BYTES } from '../../layout/problem.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { MAX_SMALL_NUMBER, MIN_UNSIZED_BYTES } from '../../input/proof/proof.ts'
+import { hasRequestHeader } from '../../input/proof/whole-frames.ts'
 import { startsShiftedBatch } from '../hypotheses/batch-fields.ts'
 import { hasWrongMagic } from '../hypotheses/batch-magic.ts'
 import { startsValidRecords } from '../../records/valid-records.ts'
@@ -78,6 +79,8 @@ export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, conte
   const isDoubtfulFrame = !found.sure && !isSent && candidates[0]?.clean !== true && matchSize(bytes) === 'whole'
   const parts = isDoubtfulFrame ? findFittingParts(bytes, chosen, meter) : []
   if (parts.length > 0) return { ...found, candidates: [...found.candidates, ...parts] }
+  const mayBeStartOfRequest = found.sure && !isFrame(found.spec) && hasRequestHeader(bytes, 4)
+  if (mayBeStartOfRequest) return { ...found, sure: false }
   const isWeak = found.spec.format === UNRECOGNISED_FORMAT || (isValueSpec(found.spec) && !found.sure)
   return isWeak ? (behindWrongSize(ranking, meter) ?? found) : found
 }

@@ -35,6 +35,8 @@ export function valueText(layout: Layout, row: number, showSecrets = false): str
       return value === null ? 'null' : withMeaning(layout, row, value, elementCount(Number(value)))
     case 'records':
     case 'compactRecords':
+      // Undefined if the length could not be read.
+      if (value === undefined) return ''
       return value instanceof Uint8Array ? byteCount(value.length) : 'null'
     default:
       return value === null ? 'null' : scalarText(layout, row, value, showSecrets)
