@@ -6,7 +6,7 @@ import { hexEncode } from '../../codec/index.ts'
 import { generateTrials, type Trial } from '../../codec/testdata/diagnosis-trials.ts'
 import { generateLoopTrials } from '../../codec/testdata/loop-trials.ts'
 import { type Recorded, RECORDED } from '../../codec/testdata/recorded-frames.ts'
-import { runs } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { withRowLabels } from '../text/row-labels.ts'
 import { find, findAll, renderApp, shownPaste, textOf } from '../testing/render-app.tsx'
 
@@ -63,12 +63,12 @@ async function expectOneJudgement({ request, broken, mistakes }: Trial & Recorde
 
 it('names one first problem of a damaged frame', { timeout: 300_000 }, async () => {
   await renderApp('?paste')
-  for (const trial of generateTrials(RECORDED, 1, runs(160), SEED)) await expectOneJudgement(trial)
+  for (const trial of generateTrials(RECORDED, 1, sweep(160), SEED)) await expectOneJudgement(trial)
 })
 
 it.each([1, 3, 500])('names one first problem of a mistake in each of %i elements', { timeout: 300_000 }, async (n) => {
   await renderApp('?paste')
-  const trials = [...generateLoopTrials(RECORDED, 'element', n, runs(n < 500 ? 32 : 16), SEED)]
+  const trials = [...generateLoopTrials(RECORDED, 'element', n, sweep(n < 500 ? 32 : 16), SEED)]
   expect(trials).not.toEqual([])
   for (const trial of trials) await expectOneJudgement(trial)
 })

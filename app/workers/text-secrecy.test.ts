@@ -1,9 +1,8 @@
 /** The law of a pasted text: wherever a cut falls in a frame's secret, and whatever stands around it, it has a secret. */
-// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { encodeFrame, hexEncode, utf8Encode } from '../../codec/index.ts'
 import { readText } from './engine.ts'
-import { lawCases } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 
 const PASSWORD = 'Zq7madeUpVcNpjH9xKw4Lm2Rt6'
 const header = { correlationId: 1, clientId: 'app' }
@@ -69,17 +68,20 @@ async function listVerdicts(
   return verdicts
 }
 
-describe.each(lawCases(Object.keys({ ...IN_LINE, ...DUMPS })))('a truncated frame as %s', { tags: 'law' }, (form) => {
-  it('has the secret of a login', async () => {
-    const verdicts = await listVerdicts(LOGIN, form, form in DUMPS ? LINES : [...LINES, ...WORDS], 'hasSecretBytes')
-    expect(verdicts.filter(({ hasSecrets }) => !hasSecrets)).toEqual([])
-  })
+describe.each(sweep(Object.keys({ ...IN_LINE, ...DUMPS }), { quick: 3, landing: Infinity }))(
+  'a truncated frame as %s',
+  (form) => {
+    it('has the secret of a login', async () => {
+      const verdicts = await listVerdicts(LOGIN, form, form in DUMPS ? LINES : [...LINES, ...WORDS], 'hasSecretBytes')
+      expect(verdicts.filter(({ hasSecrets }) => !hasSecrets)).toEqual([])
+    })
 
-  it('has none in a topic’s config', async () => {
-    const verdicts = await listVerdicts(TOPIC_CONFIG, form, ['%... (truncated)'], 'hasSecrets')
-    expect(verdicts.filter(({ hasSecrets }) => hasSecrets)).toEqual([])
-  })
-})
+    it('has none in a topic’s config', async () => {
+      const verdicts = await listVerdicts(TOPIC_CONFIG, form, ['%... (truncated)'], 'hasSecrets')
+      expect(verdicts.filter(({ hasSecrets }) => hasSecrets)).toEqual([])
+    })
+  },
+)
 
 it.each([
   ['a password in the words', `password=${PASSWORD}\n${HELLO}`, false],
@@ -87,18 +89,18 @@ it.each([
   ['a login', hexEncode(LOGIN), true],
   ['a cut login below a password', `password=${PASSWORD}\n${hexEncode(LOGIN).slice(0, -9)}`, true],
   ['a key log', `CLIENT_RANDOM ${'ab'.repeat(32)} ${'cd'.repeat(48)}`, true],
-])('tells whether the secret of %s is in bytes', async (_, text, hasSecretBytes) => {
+])('tells whether the secret of %s is in bytes', { tags: 'landing' }, async (_, text, hasSecretBytes) => {
   expect(await readText(text, {}, ignoreStep)).toMatchObject({ hasSecrets: true, hasSecretBytes })
 })
 
-it('finds a secret after a word that stops the reading', async () => {
+it('finds a secret after a word that stops the reading', { tags: 'landing' }, async () => {
   expect((await readText(`{"f":"${hexEncode(LOGIN)}"}`, {}, ignoreStep)).hasSecrets).toBe(true)
 })
 
 it.each([
   ['form', { form: 'base64' }],
   ['part with the secret alone', { part: { start: 2 * LOGIN.indexOf(PASSWORD), end: 2 * LOGIN.length } }],
-] as const)('masks all that a chosen %s gives', async (_, choice) => {
+] as const)('masks all that a chosen %s gives', { tags: 'landing' }, async (_, choice) => {
   const { hasSecrets, frames } = await readText(hexEncode(LOGIN), choice, ignoreStep)
   expect([hasSecrets, ...frames.map(({ marks }) => marks)]).toEqual([true, [['*', 'secret']]])
 })

@@ -80,7 +80,7 @@ it('prints frames and answers in the order of the text', async () => {
   ])
 })
 
-it('finds and counts errors in all sections of a long log', { tags: 'slow' }, async () => {
+it('finds and counts errors in all sections of a long log', { tags: 'landing' }, async () => {
   const filler = 'nothing happened for a long time\n'.repeat(40_000)
   const error = 'failed: NOT_ENOUGH_REPLICAS\n'
   const text = [`${FRAME}\n`, filler, error, filler, error, 'failed: REBALANCE_IN_PROGRESS'].join('')

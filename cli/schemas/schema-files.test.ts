@@ -41,7 +41,7 @@ it.each([
   ['total', ['proto-versions'], { total: { cents: '50' } }],
   ['total', ['proto-versions/v1/shop/money.proto', 'proto-versions'], { total: { cents: '50' } }],
   ['price', ['two-responses.json'], PRICE],
-])('is certain of %s with %j, in any order', { tags: 'slow' }, async (input, paths, value) => {
+])('is certain of %s with %j, in any order', { tags: 'landing' }, async (input, paths, value) => {
   for (const order of [paths, paths.toReversed()])
     expect(await list(input, order)).toEqual({ value, valueMatch: 'id', notes: '', status: 0 })
 })
@@ -119,7 +119,7 @@ it.each([
   ['a truncated response', `${WANTED}\n\n${OTHER.slice(0, 40)}`, stray(3)],
   ['an id as a string', `${OTHER}\n${WANTED.replace('12', '"12"')}`, ''],
   ['an expanded schema', WANTED.replace(/"(\{.*\})"/, (_, text: string) => text.replaceAll('\\', '')), ''],
-])('reads saved responses with %s', { tags: 'slow' }, async (_, text, notes) => {
+])('reads saved responses with %s', { tags: 'landing' }, async (_, text, notes) => {
   const folder = await copyProject()
   writeFileSync(join(folder, 'saved.json'), text)
   expect(await list('price', ['saved.json'], folder)).toEqual({ value: PRICE, valueMatch: 'id', notes, status: 0 })

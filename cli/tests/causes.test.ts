@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { formatSummary, parseInput, type Summary } from '../../codec/index.ts'
-import { memoize } from '../../codec/testdata/runs.ts'
+import { memoize } from '../../codec/testdata/memoize.ts'
 import { runWith } from '../testing/fake-io.ts'
 
 const run = async (name: string, ...command: string[]): Promise<string> =>
@@ -52,7 +52,7 @@ it.each([
   ['former-names.log.gz', 184],
   ['newer-client.log', 1],
   ['acks0.log', 1],
-])('reads all requests of %s, and blames nobody', { tags: 'slow' }, async (name, requests) => {
+])('reads all requests of %s, and blames nobody', { tags: 'landing' }, async (name, requests) => {
   const { coverage, findings } = await summaryOf(name)
   expect(coverage.requests).toBe(requests)
   expect(findings.filter(({ severity }) => severity !== 'info')).toEqual([])

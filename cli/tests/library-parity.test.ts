@@ -33,7 +33,7 @@ describe.each(['a file', 'a pipe'])('as from %s', (kind) => {
     runWith([...args, isFile ? 'input' : '-'], bytes, { isFile: () => isFile, chunks: () => inChunks(bytes) })
   const open = (bytes: Uint8Array) => (isFile ? bytes : inChunks(bytes))
 
-  it.each(INPUTS)('%s has the same frames, records and summary', { tags: 'slow' }, async (_, bytes) => {
+  it.each(INPUTS)('%s has the same frames, records and summary', { tags: 'landing' }, async (_, bytes) => {
     const pairs = await Array.fromAsync(readExchanges(open(bytes)))
     const lines = pairs.flatMap(({ request, response }) => [request ?? [], response ?? []].flat())
     expect(lines).not.toEqual([])

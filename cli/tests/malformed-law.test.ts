@@ -1,11 +1,10 @@
-// @module-tag slow
 /** A frame is judged alike in a paste and in a capture. */
 import { describe, expect, it } from 'vitest'
 import { hexEncode, int32At, withShortPaths } from '../../codec/index.ts'
 import { generateTrials, layoutOf, seededPick, type Trial } from '../../codec/testdata/diagnosis-trials.ts'
 import { generateLoopTrials } from '../../codec/testdata/loop-trials.ts'
 import { type Recorded, RECORDED } from '../../codec/testdata/recorded-frames.ts'
-import { lawRuns, runs } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { generateSlips, SLIPS } from '../../codec/testdata/slip-trials.ts'
 import { pcapFile } from '../../codec/testdata/traffic/files.ts'
 import { exchanges, scripted, type Step, toPackets } from '../../codec/testdata/traffic/scripted.ts'
@@ -95,17 +94,19 @@ async function expectAll(trials: Iterable<Trial>): Promise<void> {
 }
 
 describe('a frame is malformed in a capture exactly if it is so in a paste, and for the same first cause', () => {
-  it('with one mistake', { tags: 'law' }, () => expectAll(generateTrials(RECORDED, 1, lawRuns(800), SEED)))
+  it('with one mistake', () => expectAll(generateTrials(RECORDED, 1, sweep(800, { quick: 13 }), SEED)))
 
-  it.each(SLIPS)('with the slip: $name', ({ slip }) => expectAll(generateSlips(RECORDED, slip, runs(120), SEED)))
-
-  it.each([1, 3, 500])('with a mistake in each of %i elements', (length) =>
-    expectAll(generateLoopTrials(RECORDED, 'element', length, runs(length < 500 ? 120 : 64), SEED)),
+  it.each(SLIPS)('with the slip: $name', { tags: 'landing' }, ({ slip }) =>
+    expectAll(generateSlips(RECORDED, slip, sweep(120), SEED)),
   )
 
-  it('with a size that counts itself', async () => {
+  it.each([1, 3, 500])('with a mistake in each of %i elements', { tags: 'landing' }, (length) =>
+    expectAll(generateLoopTrials(RECORDED, 'element', length, sweep(length < 500 ? 120 : 64), SEED)),
+  )
+
+  it('with a size that counts itself', { tags: 'landing' }, async () => {
     const pick = seededPick(SEED)
-    for (let run = 0; run < runs(240); run++) {
+    for (let run = 0; run < sweep(240); run++) {
       const frame = pick(RECORDED)
       const broken = frame.bytes.slice()
       new DataView(broken.buffer).setInt32(0, broken.length)
@@ -114,9 +115,9 @@ describe('a frame is malformed in a capture exactly if it is so in a paste, and 
   })
 })
 
-it('never calls a sound frame malformed that is cut, or has a gap', { tags: 'law' }, async () => {
+it('never calls a sound frame malformed that is cut, or has a gap', async () => {
   const pick = seededPick(SEED)
-  for (let run = 0; run < lawRuns(800); run++) {
+  for (let run = 0; run < sweep(800, { quick: 13 }); run++) {
     const frame = pick(RECORDED)
     const { bytes } = frame
     const offsets = Array.from({ length: bytes.length - 1 }, (_, i) => i + 1)
@@ -134,7 +135,7 @@ it('never calls a sound frame malformed that is cut, or has a gap', { tags: 'law
   }
 })
 
-it('never calls a logged login malformed that is cut', async () => {
+it('never calls a logged login malformed that is cut', { tags: 'landing' }, async () => {
   const handshake = '0000001c0011000100000001000b62696c6c696e672d7376630005504c41494e'
   const login = '0000002c0024000100000002000b62696c6c696e672d7376630000001300616c696365005a713768756e746572587731'
   for (let end = 26; end < login.length; end += 2) {
@@ -144,9 +145,13 @@ it('never calls a logged login malformed that is cut', async () => {
   }
 })
 
-it('takes a pasted response without its size for sound, also if its first field equals its id', async () => {
-  const metadata = '00000001 00000001 00000001 0001 6b 00002384 ffff 00000001 00000000'
-  const { out } = await runWith(['frames'], `0000000f 0003 0001 00000001 0001 63 00000000\n\n${metadata}\n`)
-  expect(out).toMatch(/Metadata v1 +19 B → 29 B/)
-  expect(out).not.toMatch(/malformed/)
-})
+it(
+  'takes a pasted response without its size for sound, also if its first field equals its id',
+  { tags: 'landing' },
+  async () => {
+    const metadata = '00000001 00000001 00000001 0001 6b 00002384 ffff 00000001 00000000'
+    const { out } = await runWith(['frames'], `0000000f 0003 0001 00000001 0001 63 00000000\n\n${metadata}\n`)
+    expect(out).toMatch(/Metadata v1 +19 B → 29 B/)
+    expect(out).not.toMatch(/malformed/)
+  },
+)

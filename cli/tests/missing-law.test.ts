@@ -1,4 +1,3 @@
-// @module-tag slow
 /** What an output says of a frame that is truncated or has a gap is true of the whole frame, or is called missing. */
 import { describe, expect, it } from 'vitest'
 import {
@@ -16,7 +15,7 @@ import {
 } from '../../codec/index.ts'
 import { compareFrames } from '../../codec/compare/compare.ts'
 import { frameParts } from '../../codec/output/picture/frame-parts.ts'
-import { lawRuns } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { generateShortenedFrames, type ShortenedFrame } from '../../codec/testdata/shortened-frames.ts'
 import { runWith } from '../testing/fake-io.ts'
 
@@ -29,7 +28,8 @@ function renamesFields({ start, whole, spec }: ShortenedFrame): boolean {
   return last !== undefined && complete.shape(last).role === 'message'
 }
 
-const framesOf = (count: number) => generateShortenedFrames(SEED, lawRuns(count)).filter((one) => !renamesFields(one))
+const framesOf = (count: number) =>
+  generateShortenedFrames(SEED, sweep(count, { quick: count / 64 })).filter((one) => !renamesFields(one))
 
 /** The output of `decode` for what is left of a frame, and for all of it. */
 async function decodeBoth({ whole, spec, text }: ShortenedFrame, format: string) {
@@ -67,7 +67,7 @@ const parseFirst = (lines: string) =>
   JSON.parse(lines.split('\n')[0]!) as { header: unknown; body: unknown; nodes: JsonNode[] }
 
 describe('a frame that lacks bytes', () => {
-  it('is found as the whole frame is, or is called a guess', { tags: 'law' }, async () => {
+  it('is found as the whole frame is, or is called a guess', async () => {
     for (const { text, spec, name } of framesOf(600)) {
       const { apiKey, version, side } = spec
       for (const chosen of [{}, { apiKey, version, side }]) {
@@ -79,7 +79,7 @@ describe('a frame that lacks bytes', () => {
     }
   })
 
-  it('has no value in JSON that the whole frame lacks', { tags: 'law' }, async () => {
+  it('has no value in JSON that the whole frame lacks', async () => {
     for (const frame of framesOf(1200)) {
       const { shortened, complete, status } = await decodeBoth(frame, 'jsonl')
       const [json, whole] = [parseFirst(shortened), parseFirst(complete)]
@@ -100,7 +100,7 @@ describe('a frame that lacks bytes', () => {
     ['tree', (line: string) => /^[|\s]*\+-- (.*) \[0x[\da-f]+, \d+B\]$/.exec(line)?.[1]],
     ['hex', (line: string) => /^[\da-f]{4} {2}.{47} {2}(.*)$/.exec(line)?.[1]],
     ['markdown', (line: string) => /^\| `[\da-f]{4}` \| `.*?` \| (.*) \|$/.exec(line)?.[1]],
-  ])('has no line in the format %s that the whole frame lacks', { tags: 'law' }, async (format, readStatement) => {
+  ])('has no line in the format %s that the whole frame lacks', async (format, readStatement) => {
     for (const frame of framesOf(600)) {
       const { shortened, complete } = await decodeBoth(frame, format)
       const [statements, ofWhole] = [shortened.split(/\n\n(?=.* bytes$)/m)[0]!, complete].map((out) =>
@@ -111,23 +111,19 @@ describe('a frame that lacks bytes', () => {
     }
   })
 
-  it(
-    'has no comment in source code, and no part of a picture, that the whole frame lacks',
-    { tags: 'law' },
-    async () => {
-      for (const frame of framesOf(1200)) {
-        const [shortened, complete] = await layOutBoth(frame)
-        const comments = (layout: Layout) => commentFields(layout, { showSecrets: true }).map(({ comment }) => comment)
-        expect(listUntrue(comments(shortened), comments(complete)), frame.name).toEqual([])
-        const parts = (layout: Layout, range?: { start: number; end: number }) =>
-          frameParts(layout, range, true).map(({ name, value }) => `${name} = ${value}`)
-        const ofWhole = frameParts(shortened).flatMap((range) => parts(complete, range))
-        expect(listUntrue(parts(shortened), [...ofWhole, ...parts(complete)]), frame.name).toEqual([])
-      }
-    },
-  )
+  it('has no comment in source code, and no part of a picture, that the whole frame lacks', async () => {
+    for (const frame of framesOf(1200)) {
+      const [shortened, complete] = await layOutBoth(frame)
+      const comments = (layout: Layout) => commentFields(layout, { showSecrets: true }).map(({ comment }) => comment)
+      expect(listUntrue(comments(shortened), comments(complete)), frame.name).toEqual([])
+      const parts = (layout: Layout, range?: { start: number; end: number }) =>
+        frameParts(layout, range, true).map(({ name, value }) => `${name} = ${value}`)
+      const ofWhole = frameParts(shortened).flatMap((range) => parts(complete, range))
+      expect(listUntrue(parts(shortened), [...ofWhole, ...parts(complete)]), frame.name).toEqual([])
+    }
+  })
 
-  it('gives a program only values of the whole frame', { tags: 'law' }, async () => {
+  it('gives a program only values of the whole frame', async () => {
     for (const frame of framesOf(1200)) {
       const [shortened, complete] = await layOutBoth(frame)
       expect(() => valueOf(shortened), frame.name).toThrow(UnreadableError)
@@ -146,7 +142,7 @@ describe('a frame that lacks bytes', () => {
     }
   })
 
-  it('differs from the whole frame only in what is missing', { tags: 'law' }, async () => {
+  it('differs from the whole frame only in what is missing', async () => {
     for (const frame of framesOf(1200)) {
       const [shortened, complete] = await layOutBoth(frame)
       for (const [a, b] of [

@@ -1,9 +1,8 @@
-// @module-tag slow
 /** What an output says of a capture with a snap length is true of the whole capture, or is called missing. */
 import { describe, expect, it } from 'vitest'
 import { ALL_CAPTURES, isLittleEndianPcap, readPackets, truncatePackets } from '../../codec/testdata/cut-captures.ts'
 import { seededPick } from '../../codec/testdata/diagnosis-trials.ts'
-import { lawRuns } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { runWith } from '../testing/fake-io.ts'
 
 const SEED = Number(process.env.TEST_SEED ?? 1 + Math.floor(Math.random() * 1e6))
@@ -16,7 +15,7 @@ const CAPTURES = ALL_CAPTURES.map((path) => ({ path, file: readPackets(path) }))
 
 function* generateCaptures(count: number) {
   const pick = seededPick(SEED)
-  for (let i = 0; i < lawRuns(count); i++) {
+  for (let i = 0; i < sweep(count, { quick: count / 64 }); i++) {
     const [{ path, file: whole }, snapLength] = [pick(CAPTURES), pick(SNAP_LENGTHS)]
     const name = `seed ${SEED}: ${path} with the snap length ${snapLength}`
     yield { whole, truncated: truncatePackets(whole, () => snapLength), name, pick }
@@ -51,7 +50,7 @@ const FILTERS = ['error', 'is:failed', 'is:malformed', 'slow', 'records', 'throt
 const RECORD_FILTERS = ['value=null', 'key=null', 'value=""', 'tombstone', 'aborted', 'ErrorCode!=0', 'Topics=0']
 
 describe('a capture with a snap length', () => {
-  it('has no finding that the whole one lacks', { tags: 'law' }, async () => {
+  it('has no finding that the whole one lacks', async () => {
     for (const { whole, truncated, name } of generateCaptures(320)) {
       const codes = (await listFindings(whole)).map(({ code }) => code)
       const isTrue = ({ code }: Finding) => codes.includes(code) || SYMPTOMS.includes(code)
@@ -62,7 +61,7 @@ describe('a capture with a snap length', () => {
     }
   })
 
-  it('has no record that the whole one lacks', { tags: 'law' }, async () => {
+  it('has no record that the whole one lacks', async () => {
     for (const { whole, truncated, name } of generateCaptures(160)) {
       const list = async (file: Uint8Array) =>
         (await readJsonLines<Record<string, unknown>>(['records'], file)).map(
@@ -76,7 +75,7 @@ describe('a capture with a snap length', () => {
     }
   })
 
-  it('matches no filter that the whole one does not match', { tags: 'law' }, async () => {
+  it('matches no filter that the whole one does not match', async () => {
     for (const { whole, truncated, name, pick } of generateCaptures(480)) {
       const filter = pick([...FILTERS, ...RECORD_FILTERS])
       const select = async (file: Uint8Array) =>

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { encodeFrame, hexEncode, listApis, getOwnCatalog, type SchemaFile } from '../../codec/index.ts'
 import { addTag, anyChangedFile, changedFile, OWN_FRAMES, OWN_SCHEMAS } from '../../codec/testdata/own-schemas.ts'
 import { findLeak, MESSAGE_KINDS, plantRecord, RECORD_KINDS, SECRETS } from '../../codec/testdata/planted-secrets.ts'
-import { runs } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { runWith } from '../testing/fake-io.ts'
 import { requestOf, startScriptedBroker } from '../testing/scripted-broker.ts'
 import { folderWith, REAL_FILES } from '../testing/temporary-folder.ts'
@@ -96,7 +96,7 @@ const planted = fc.tuple(
   fc.constantFrom(1, 3, 500),
 )
 
-it('shows no secret of Kafka’s APIs, with any file', { tags: 'slow' }, async () => {
+it('shows no secret of Kafka’s APIs, with any file', { tags: 'landing' }, async () => {
   const withFile = planted.chain(([secret, kind, api, variant, count]) => {
     const [frame] = MESSAGE_KINDS[kind]?.(secret).frames ?? []
     const { request, response } = listApis().find(({ apiKey, name }) => (frame ? apiKey === frame[5] : name === api))!
@@ -120,11 +120,11 @@ it('shows no secret of Kafka’s APIs, with any file', { tags: 'slow' }, async (
         expect(findLeak(out + notes, secret), command).toBeUndefined()
       }
     }),
-    { numRuns: runs(240) },
+    { numRuns: sweep(240) },
   )
 })
 
-it('reads real traffic to its end, with any file', { tags: 'slow' }, async () => {
+it('reads real traffic to its end, with any file', { tags: 'landing' }, async () => {
   const apis = ['ApiVersions', 'Metadata', 'Produce', 'Fetch', 'FindCoordinator', 'JoinGroup', 'SyncGroup', 'Heartbeat']
   const more = ['OffsetFetch', 'OffsetCommit', 'ListOffsets', 'InitProducerId', 'LeaveGroup']
   const messages = [...apis, ...more].flatMap((name) => [`${name}Request`, `${name}Response`])
@@ -134,6 +134,6 @@ it('reads real traffic to its end, with any file', { tags: 'slow' }, async () =>
       const { out, notes } = await run(...args)
       expect(out + notes).not.toMatch(/undefined|NaN/)
     }),
-    { numRuns: runs(240) },
+    { numRuns: sweep(240) },
   )
 })

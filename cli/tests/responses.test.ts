@@ -50,7 +50,7 @@ describe.each(CASES)('$id', ({ id, kind, fields, pairs, capture }) => {
     }
   })
 
-  it('is the only cause that summary warns of', { tags: 'slow' }, async () => {
+  it('is the only cause that summary warns of', { tags: 'landing' }, async () => {
     const { findings } = await summarise(read(capture))
     const alarms = findings.filter(({ severity }) => severity !== 'info')
     expect(new Set(alarms.map(({ code }) => code))).toEqual(new Set(['response-mismatch']))
@@ -161,28 +161,32 @@ function repeat(id: string, soundCount: number, wrongCount: number): string {
   return exchange(sound).repeat(soundCount) + exchange(wrong).repeat(wrongCount)
 }
 
-it('samples a large input, says so, and still finds a mistake that starts late', { tags: 'slow' }, async () => {
+it('samples a large input, says so, and still finds a mistake that starts late', { tags: 'landing' }, async () => {
   const { findings, coverage } = await summarise(repeat('leader-unknown', 5100, 500))
   expect(coverage.skipped['unchecked-response']).toBeGreaterThan(0)
   expect(findings[0]!.code).toBe('response-mismatch')
 })
 
-it('announces that the tap samples, and checks every response again once the traffic is slow', { tags: 'slow' }, () => {
-  const { request, sound, wrong } = CASES.find(({ id }) => id === 'leader-unknown')!.pairs[0]!
-  const notes: string[] = []
-  const conversation = new TappedConversation({ keep: 1 << 24, showSecrets: false, note: (text) => notes.push(text) })
-  const watcher = conversation.connected({ client: '127.0.0.1:40000', broker: '127.0.0.1:9092' })
-  const start = performance.now()
-  const exchange = (response: string, ms: number): void => {
-    watcher.bytes(false, bytesOf(request), start + ms)
-    watcher.bytes(true, bytesOf(response), start + ms)
-  }
-  for (let i = 0; i < 5000; i++) exchange(sound, 0)
-  expect(notes).toEqual([])
-  for (let i = 0; i < 200; i++) exchange(sound, 0)
-  exchange(wrong, 2000)
-  expect(notes).toEqual([expect.stringContaining('only a sample'), expect.stringMatching(/^Warning: the Metadata/)])
-})
+it(
+  'announces that the tap samples, and checks every response again once the traffic is slow',
+  { tags: 'landing' },
+  () => {
+    const { request, sound, wrong } = CASES.find(({ id }) => id === 'leader-unknown')!.pairs[0]!
+    const notes: string[] = []
+    const conversation = new TappedConversation({ keep: 1 << 24, showSecrets: false, note: (text) => notes.push(text) })
+    const watcher = conversation.connected({ client: '127.0.0.1:40000', broker: '127.0.0.1:9092' })
+    const start = performance.now()
+    const exchange = (response: string, ms: number): void => {
+      watcher.bytes(false, bytesOf(request), start + ms)
+      watcher.bytes(true, bytesOf(response), start + ms)
+    }
+    for (let i = 0; i < 5000; i++) exchange(sound, 0)
+    expect(notes).toEqual([])
+    for (let i = 0; i < 200; i++) exchange(sound, 0)
+    exchange(wrong, 2000)
+    expect(notes).toEqual([expect.stringContaining('only a sample'), expect.stringMatching(/^Warning: the Metadata/)])
+  },
+)
 
 it('does not blame a client that keeps asking for a missing topic', async () => {
   const lines = repeat('metadata-topic-missing', 0, 600).trim().split('\n')

@@ -170,7 +170,7 @@ describe.each(Object.entries(KINDS))('%s', (kind, file) => {
 
   // A token without a header has no JSON.
   if (!kind.startsWith('bare-token'))
-    it('makes encode warn when it was masked', { tags: 'slow' }, async () => {
+    it('makes encode warn when it was masked', { tags: 'landing' }, async () => {
       for (const show of [false, true]) {
         const { out } = await runWith(['decode', '-f', 'json', ...(show ? ['--show-secrets'] : [])], await clearLines())
         const { bytes, notes } = await runWith(['encode', '--to', 'raw'], out)

@@ -23,13 +23,13 @@ const ALARMS: Readonly<Record<string, string>> = {
   transaction: 'error producer-fenced',
 }
 
-it.each(NAMES)('%s has no false alarm', { tags: 'slow' }, async (name) => {
+it.each(NAMES)('%s has no false alarm', { tags: 'landing' }, async (name) => {
   const { findings } = JSON.parse(await run(name, 'summary', '-f', 'json')) as Summary
   const alarms = findings.flatMap(({ severity, code }) => (severity === 'info' ? [] : `${severity} ${code}`))
   expect(alarms.join()).toBe(ALARMS[name] ?? '')
 })
 
-it.each(NAMES)('%s names its topics and nodes', { tags: 'slow' }, async (name) => {
+it.each(NAMES)('%s names its topics and nodes', { tags: 'landing' }, async (name) => {
   const diagram = await run(name, 'frames', '--format', 'mermaid')
   expect(diagram).toMatch(/participant \w+ as Broker \d/)
   expect(diagram).not.toMatch(/participant \w+ as [\d.]+:\d+/)

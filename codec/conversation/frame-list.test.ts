@@ -33,14 +33,14 @@ describe('a list of frames that drops old ones', () => {
     expect(list.correlationId(list.add(frame(77)))).toBe(77)
   })
 
-  it('says of dropped frames that nothing is known of them', { tags: 'slow' }, () => {
+  it('says of dropped frames that nothing is known of them', { tags: 'landing' }, () => {
     const list = longList()
     list.pair(0, 1)
     list.dropBefore(90_000)
     expect([list.apiKey(0), list.version(0), list.partner(0), list.isResponse(0)]).toEqual([-1, -1, -1, false])
   })
 
-  it('leaves a response without a request if that was dropped', { tags: 'slow' }, () => {
+  it('leaves a response without a request if that was dropped', { tags: 'landing' }, () => {
     const list = longList()
     list.dropBefore(90_000)
     const response = list.add(frame(0, true))

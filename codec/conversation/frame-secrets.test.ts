@@ -18,7 +18,7 @@ import {
 } from '../index.ts'
 import type { Side, Value } from '../index.ts'
 import { bytesOf, messageVectors, nameOf } from '../testdata/fixtures.ts'
-import { someOf } from '../testdata/runs.ts'
+import { sweep } from '../testdata/levels.ts'
 import { chunksOf } from '../testdata/traffic/found-frames.ts'
 
 const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1')
@@ -43,10 +43,12 @@ function frameOf(name: string, side: Side, version: number, body: Record<string,
 }
 
 describe('a masked frame', () => {
-  it('has asterisks exactly where a secret is found when every frame is read row by row', { tags: 'slow' }, () => {
+  it('has asterisks exactly where a secret is found when every frame is read row by row', { tags: 'landing' }, () => {
     let count = 0
     const wrong: string[] = []
-    for (const vector of someOf(messageVectors(), ({ message }) => /Sasl|Scram|Token|Configs/.test(message))) {
+    for (const vector of sweep(messageVectors(), {
+      always: ({ message }) => /Sasl|Scram|Token|Configs/.test(message),
+    })) {
       const { type, apiKey, version, frame } = vector
       if (frame === undefined || (type !== 'request' && type !== 'response')) continue
       const bytes = bytesOf(frame)
@@ -63,7 +65,7 @@ describe('a masked frame', () => {
   it.each([
     ['sasl-authenticate', /p=[\w+/=]{20}|\0alice\0alice-secret/],
     ['sasl-raw-tokens', /p=[\w+/=]{20}|\0alice\0alice-secret/],
-  ])('has no password of the real logins in %s, and has the same rows', { tags: 'slow' }, async (name, secret) => {
+  ])('has no password of the real logins in %s, and has the same rows', { tags: 'landing' }, async (name, secret) => {
     const file = gunzipSync(readFileSync(new URL(`../testdata/captures/${name}.pcap.gz`, import.meta.url)))
     const list = new FrameList()
     const texts = { before: '', after: '' }

@@ -81,7 +81,7 @@ it('lists responses without any request, and holds only some until it is sure of
   expect(list.correlationId(0)).toBe(5)
 })
 
-it('does not take frames for responses whose numbers do not rise', { tags: 'slow' }, () => {
+it('does not take frames for responses whose numbers do not rise', { tags: 'landing' }, () => {
   const list = new FrameList()
   const stream = new KafkaStream(list, list.connect())
   const frame = Uint8Array.of(0, 0, 0, 4, 0, 0, 0, 7)

@@ -42,7 +42,7 @@ describe('the limits of Kafka 4.4', () => {
       _unknownTaggedFields: Array.from({ length: count }, (_, tag) => ({ tag, data: new Uint8Array(0) })),
     })
 
-  it('are named where an array or the tagged fields exceed them, wherever that is', { tags: 'slow' }, () => {
+  it('are named where an array or the tagged fields exceed them, wherever that is', { tags: 'landing' }, () => {
     expect(groups(1_000_000)).toEqual([])
     const [array] = groups(1_000_001)
     expect(array).toMatchObject({ code: 'many-elements', severity: 'warning', path: 'body.StatesFilter.length' })

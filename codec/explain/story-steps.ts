@@ -1,4 +1,4 @@
-/** Written by app/text/story-steps.test.ts from the stories. Do not edit. */
+/** Written by app/text/story-steps.landing.test.ts from the stories. Do not edit. */
 
 /** The first story step that shows each error, by its name or its condition. */
 // prettier-ignore

@@ -103,7 +103,7 @@ describe('a frame of every request and response at every version', () => {
     )
   })
 
-  it('can be read in parts: without its size, and only its body', { tags: 'slow' }, () => {
+  it('can be read in parts: without its size, and only its body', { tags: 'landing' }, () => {
     forEachVector(
       whole.filter((vector) => vector.case === 'smallest'),
       (vector) => {

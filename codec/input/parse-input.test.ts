@@ -1,7 +1,7 @@
 /** What is recognised, where problems point, and that a chosen form is used. */
 import { describe, expect, it } from 'vitest'
 import { hexEncode } from '../bytes/hex.ts'
-import { someOf } from '../testdata/runs.ts'
+import { sweep } from '../testdata/levels.ts'
 import { formatInputProblem, formatUnderstood, isInputProblem, listInputForms, parseInput } from './parse-input.ts'
 import type { InputForm, InputProblem, ParsedInput } from './model/parsed-input.ts'
 
@@ -193,7 +193,7 @@ describe('a form that was chosen', () => {
 describe('work', () => {
   // If any of these were scanned again for each of its parts, the test would run out of its time.
   it.each(
-    someOf([
+    sweep([
       '00:',
       '0000: 00\n',
       '/*',
@@ -207,7 +207,7 @@ describe('work', () => {
       '[0 ',
       '00 .. ',
     ]),
-  )('is in proportion to the text: %j', { tags: 'slow' }, (part) => {
+  )('is in proportion to the text: %j', { tags: 'landing' }, (part) => {
     const result = parseInput(part.repeat(300_000))
     expect(isInputProblem(result) ? result.alternatives : result.alternatives).toEqual([])
   })

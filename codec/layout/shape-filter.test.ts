@@ -3,7 +3,7 @@ import { decodeFrame, exampleFrame, listApis } from '../index.ts'
 import { createShapeFilter } from './shape-filter.ts'
 
 // Secrets are found through such a filter, so a shape that it missed would stay unmasked.
-it('sees every shape of a frame, also after nested formats and secrets were added', { tags: 'slow' }, () => {
+it('sees every shape of a frame, also after nested formats and secrets were added', { tags: 'landing' }, () => {
   const findAll = createShapeFilter(() => true)
   for (const api of listApis())
     for (const side of ['request', 'response'] as const) {

@@ -65,7 +65,7 @@ describe.each([
     })
   })
 
-  it('has paths that lead back to their rows, and offsets to their leaves', { tags: 'slow' }, () => {
+  it('has paths that lead back to their rows, and offsets to their leaves', { tags: 'landing' }, () => {
     forEachVector(
       vectors.filter(({ body }) => body.length < 4000),
       (vector) => {

@@ -38,7 +38,7 @@ import {
   OWN_FRAMES,
   ownFile,
 } from '../testdata/own-schemas.ts'
-import { runs } from '../testdata/runs.ts'
+import { sweep } from '../testdata/levels.ts'
 import { compileMessages, describeUnused, describeUse } from './compile-messages.ts'
 import { failRequest } from '../rules/response/fail-request.ts'
 
@@ -275,6 +275,6 @@ it('makes samples that decode and change their version, with any file that it ac
           if (changed) expect(decodeFrame(changed.bytes, { ...frame, version: next }).subject.schema).toBeDefined()
         }
     }),
-    { numRuns: runs(1600) },
+    { numRuns: sweep(1600) },
   )
 })

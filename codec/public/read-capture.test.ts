@@ -150,7 +150,7 @@ it('does not wait for the response to acks=0', async () => {
   ])
 })
 
-it('numbers the records of a stream rightly after it has dropped old frames', { tags: 'slow' }, async () => {
+it('numbers the records of a stream rightly after it has dropped old frames', { tags: 'landing' }, async () => {
   const { chunks } = endless(Buffer.concat(Array.from({ length: 1000 }, () => SEGMENT)))
   let [count, misnumbered] = [0, 0]
   for await (const { n } of readRecords(chunks)) {

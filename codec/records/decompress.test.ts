@@ -109,13 +109,13 @@ describe('a stream with far more output than input', () => {
     expect(opened.rowCount).toBeLessThan(1000)
   })
 
-  it('is read whole where more is allowed', { tags: 'slow' }, async () => {
+  it('is read whole where more is allowed', { tags: 'landing' }, async () => {
     const { bytes, problem } = await decompress('gzip', new Uint8Array(gzipSync(zeros)))
     expect(problem).toBeUndefined()
     expect(Buffer.compare(bytes, zeros)).toBe(0)
   })
 
-  it('makes a limited number of rows', { tags: 'slow' }, async () => {
+  it('makes a limited number of rows', { tags: 'landing' }, async () => {
     const count = 600_000
     const smallest = new Uint8Array(7 * count)
     for (let at = 0; at < smallest.length; at += 7) smallest.set([12, 0, 0, 0, 1, 1, 0], at)

@@ -65,7 +65,7 @@ const SMALL = await Promise.all(
 )
 
 describe.each(SMALL)('a batch of magic $magic with $codec', ({ codec, bytes, content }) => {
-  it('truncated at any byte shows the part before, and says that it is truncated', { tags: 'slow' }, async () => {
+  it('truncated at any byte shows the part before, and says that it is truncated', { tags: 'landing' }, async () => {
     let longest = 0
     for (let end = 0; end < bytes.length; end++) {
       const layout = decodeRecords(bytes.subarray(0, end))
@@ -84,7 +84,7 @@ describe.each(SMALL)('a batch of magic $magic with $codec', ({ codec, bytes, con
     if (codec !== 'zstd') expect(longest).toBeGreaterThan(content.length / 2)
   })
 
-  it('changed at any byte is shown as far as possible', { tags: 'slow' }, async () => {
+  it('changed at any byte is shown as far as possible', { tags: 'landing' }, async () => {
     for (let at = 0; at < bytes.length; at++)
       for (const bits of [0x01, 0x80]) {
         const layout = decodeRecords(changed(bytes, at, bits))

@@ -133,7 +133,7 @@ describe('a limit that depends on a setting', () => {
     expect([status, ...violations.map(({ code }) => code)]).toEqual(['rejected', 'no-protocol', 'session-timeout'])
   })
 
-  it('covers the size of the request', { tags: 'slow' }, async () => {
+  it('covers the size of the request', { tags: 'landing' }, async () => {
     const { status, violations } = judgeLayout(decode(await OVERSIZED_CASE.encode(CLUSTER, true)))
     expect([status, ...violations.map(formatViolation)]).toEqual([
       'valid',
@@ -148,7 +148,7 @@ it('says that the error of a request with acks 0 closes the connection', async (
   expect(violations).toMatchObject([{ code: 'no-batch', reaction: { kind: 'closed', error: 'INVALID_RECORD' } }])
 })
 
-it('finds no broken rule in any example, but names the versions that brokers lack', { tags: 'slow' }, () => {
+it('finds no broken rule in any example, but names the versions that brokers lack', { tags: 'landing' }, () => {
   const broken = listApis().flatMap((api) =>
     versionsOf(api.versions).flatMap((version) => {
       const isRemoved = version < (api.brokerVersions?.lo ?? Infinity)

@@ -16,7 +16,7 @@ const inputsOf = (files: Record<string, Uint8Array>, isGone: (name: string) => b
     return { name, size: bytes.length, read, chunks }
   })
 
-it.each([1, 3, 500])('skips %i files at each stage, and counts each once', { tags: 'slow' }, async (count) => {
+it.each([1, 3, 500])('skips %i files at each stage, and counts each once', { tags: 'landing' }, async (count) => {
   const stored = new StoredConversation()
   const [remarks, frames] = [[] as string[], [] as number[]]
   let gone = 0

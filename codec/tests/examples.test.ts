@@ -122,7 +122,7 @@ describe('the example of every API at every version', () => {
   })
 })
 
-it('has any requested field, also one that an ordinary message leaves out', { tags: 'slow' }, () => {
+it('has any requested field, also one that an ordinary message leaves out', { tags: 'landing' }, () => {
   const missing = listApis().flatMap((api) =>
     SIDES.flatMap((side) => {
       const version = api.versions.hi

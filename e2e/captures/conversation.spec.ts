@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { FrameList, readConversation } from '#sources'
 import { chooseFiles } from '../support/choose-files.ts'
 import {
@@ -22,7 +22,7 @@ const filter = 'Filter exchanges'
 
 test(
   'a dropped capture shows who spoke to whom, and the bytes of the selected exchange',
-  { tag: '@main' },
+  { tag: '@quick' },
   async ({ page }) => {
     await page.goto('')
     await drop(page, 'kcat-group-sll.pcap')
@@ -184,7 +184,7 @@ test('an exchange opens in the editor, and back leads to the same place', async 
 })
 
 test('the front page opens each sample in one click', async ({ page }) => {
-  for (const [title, finding] of someOf([
+  for (const [title, finding] of sweep([
     ['A first record', 'web-shop'],
     ['A rebalance', 'shipping-2'],
     ['Where are the records?', 'open transaction'],

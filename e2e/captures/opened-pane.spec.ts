@@ -1,6 +1,6 @@
 /** Wherever a list opens a frame or a batch, it can be read in a laptop's window, and it stays where it opened. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { encodeBatch } from '#sources'
 import { chooseFiles } from '../support/choose-files.ts'
 import { drop, exchanges, showExchanges, startDrop } from '../support/conversation.ts'
@@ -143,7 +143,7 @@ const WAYS_IN: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   },
 }
 
-for (const viewport of someOf([
+for (const viewport of sweep([
   { width: 1366, height: 650 },
   { width: 1280, height: 585 },
 ]))

@@ -1,6 +1,6 @@
 /** The Sequence tab where a real layout matters: scrolling, narrow windows and live traffic. */
 import { expect, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { incidentBytes } from '#sources'
 import { findings as violations } from '../support/axe.ts'
 import { startDrop } from '../support/conversation.ts'
@@ -77,7 +77,7 @@ const listFaults = (page: Page): Promise<string[]> =>
     return [...clipped, ...misplaced].map((one) => one.textContent)
   })
 
-for (const width of someOf([390, 1280]))
+for (const width of sweep([390, 1280]))
   test(`names and labels are whole at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 })
     await page.goto('')

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, test, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { startScriptedBroker } from '#sources'
 import { listFolder } from '../../cli/process/folders.ts'
 import { captureBytes, drop, exchanges, frame, showExchanges, showFrame } from '../support/conversation.ts'
@@ -46,7 +46,7 @@ async function showSequence(page: Page): Promise<void> {
 
 const recordsTab = (page: Page) => page.getByRole('tab', { name: 'Records' })
 
-for (const signal of someOf(['SIGINT', 'SIGKILL'] as const))
+for (const signal of sweep(['SIGINT', 'SIGKILL'] as const))
   test(`after ${signal}, the frames of a tap are shown and saved, and the file opens`, async ({ page }) => {
     const failed = await open(page, ['tap', '--example'])
     await expect(recordsTab(page)).toBeVisible()

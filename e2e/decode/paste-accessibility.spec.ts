@@ -1,10 +1,10 @@
 import { expect } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { severeFindings } from '../support/axe.ts'
 import { BROKEN, items, paste, TWO_MISTAKES } from '../support/paste.ts'
 import { test } from '../support/shared-tab.ts'
 
-for (const colorScheme of someOf(['light', 'dark'] as const))
+for (const colorScheme of sweep(['light', 'dark'] as const))
   test(`axe finds nothing serious on a broken paste in the ${colorScheme} theme`, async ({ page }) => {
     await page.emulateMedia({ colorScheme })
     // A broken frame and a valid one.

@@ -20,7 +20,7 @@ import { expectStored } from '../support/stored-documents.ts'
 
 test(
   'a broken frame says what is wrong, and its fix names the bytes it changes before it changes them',
-  { tag: '@main' },
+  { tag: '@quick' },
   async ({ page }) => {
     await paste(page, BROKEN)
     const grid = pastedGrid(page, 'ApiVersions v5 response')

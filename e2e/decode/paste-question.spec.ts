@@ -1,6 +1,6 @@
 /** The question for the API of bytes that are not recognised, where it needs real keys, storage or a layout. */
 import { expect, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { openChange, paste, reading } from '../support/paste.ts'
 import { test } from '../support/shared-tab.ts'
 import { expectStored } from '../support/stored-documents.ts'
@@ -35,7 +35,7 @@ test('keys browse the APIs until Enter, the answer survives a reload, and undo a
   await expect(page.locator('.spec [aria-description="chosen"]')).toHaveAccessibleName('API')
 })
 
-for (const viewport of someOf([
+for (const viewport of sweep([
   { width: 1366, height: 650 },
   { width: 390, height: 800 },
 ]))

@@ -1,6 +1,6 @@
 /** What a pasted response reports is in sight at once, and the field that the page selects for it takes no keys. */
 import { expect, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { encodeFrame, hexEncode } from '#sources'
 import { box, pressPaste, verdict } from '../support/paste.ts'
 import { test } from '../support/shared-tab.ts'
@@ -22,14 +22,14 @@ async function open(page: Page, text: string, width: number, height: number): Pr
   await expect(verdict(page)).toHaveAttribute('aria-busy', 'false')
 }
 
-for (const [width, height] of someOf(
+for (const [width, height] of sweep(
   [
     [1366, 650],
     [1280, 585],
     [1100, 700],
     [390, 800],
   ] as const,
-  ([width]) => width === 390,
+  { always: ([width]) => width === 390 },
 ))
   test(`the error is named without scrolling at ${width}x${height}, and the focus stays in the text`, async ({
     page,

@@ -1,6 +1,6 @@
 /** While a value is typed, its bytes are in sight: in a low window, on a phone with its keyboard, and at 400 % zoom. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { encodeFrame, hexEncode } from '#sources'
 import { openApi, row, showView } from '../support/editor.ts'
 import { verdict } from '../support/paste.ts'
@@ -49,7 +49,7 @@ test('in a low window, the bar and the grid stay beside a row at the end of the 
   await expect(page.locator('.pane-bar')).toHaveCSS('position', 'static')
 })
 
-for (const size of someOf([LOW, { width: 1366, height: 650 }, { width: 900, height: 900 }]))
+for (const size of sweep([LOW, { width: 1366, height: 650 }, { width: 900, height: 900 }]))
   test(`at ${size.width}x${size.height} the grid follows the end of a value that is longer than it`, async ({
     page,
   }) => {
@@ -73,7 +73,7 @@ test('at 200 % zoom the inspector shows the typed bytes, also if the pointer res
   await expect(page.locator('.row-bytes')).toHaveCount(0)
 })
 
-for (const [name, before, size] of someOf([
+for (const [name, before, size] of sweep([
   ['a phone with its keyboard', { width: 390, height: 844 }, { width: 390, height: 420 }],
   ['a phone on its side with its keyboard', { width: 844, height: 390 }, { width: 844, height: 160 }],
   ['400 % zoom', { width: 320, height: 256 }, { width: 320, height: 256 }],

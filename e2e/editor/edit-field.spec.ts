@@ -10,7 +10,7 @@ const SMALLEST = '0000001a 002f 0000 00000000 0000 0000 00000001 0000 00000001 0
 
 test(
   'a group id of OffsetDelete changes its own bytes and the frame size, and no others',
-  { tag: '@main' },
+  { tag: '@quick' },
   async ({ page }) => {
     await openApi(page, 'OffsetDelete', '?tab=both')
     await expectHex(page, 'request', SMALLEST)
@@ -21,7 +21,7 @@ test(
   },
 )
 
-test('undo and redo go through edits, by button and by key', { tag: '@main' }, async ({ page }) => {
+test('undo and redo go through edits, by button and by key', { tag: '@quick' }, async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   await type(page, 'request', 'body.GroupId', 'a')
   const edited = '0000001b 002f 0000 00000000 0000 000161 00000001 0000 00000001 00000000'

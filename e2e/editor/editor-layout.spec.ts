@@ -1,6 +1,6 @@
 /** The editor has room on a laptop, shows what can be edited, and changes its layout only on request. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { test } from '../support/shared-tab.ts'
 import { chooseVersion, expectHex, grid, hex, more, openApi, row, tree } from '../support/editor.ts'
 
@@ -34,7 +34,7 @@ const findTruncatedDescriptions = (page: Page): Promise<string[]> =>
 
 const boxesOf = (...elements: Locator[]) => Promise.all(elements.map((element) => element.boundingBox()))
 
-for (const size of someOf([{ width: 1440, height: 900 }, LAPTOP]))
+for (const size of sweep([{ width: 1440, height: 900 }, LAPTOP]))
   test(`at ${size.width}x${size.height} Produce shows all its bytes, its first record and few controls`, async ({
     page,
   }) => {
@@ -64,7 +64,7 @@ for (const size of someOf([{ width: 1440, height: 900 }, LAPTOP]))
 
 test('a laptop shows three rows of bytes and eight of the body, below a folded header', async ({ page }) => {
   await page.setViewportSize(LAPTOP)
-  for (const api of someOf(['Metadata', 'Fetch', 'Produce'])) {
+  for (const api of sweep(['Metadata', 'Fetch', 'Produce'])) {
     await openApi(page, api, '?values=example&tree=compact&side=request')
     await expect(grid(page, 'request').getByRole('row').nth(2)).toBeInViewport({ ratio: 1 })
     await expect(tree(page, 'request').locator('[data-path^="body."]').nth(7)).toBeInViewport({ ratio: 1 })
@@ -113,7 +113,7 @@ test('OffsetDelete has the whole description of each field, also in narrow colum
   await openApi(page, 'OffsetDelete', '?tab=both&tree=every')
   const descriptions = page.locator('.tree-row[data-path]:not([data-path=""], [data-path="body"]) .row-description')
   await expect(descriptions.filter({ visible: true })).toHaveCount(21)
-  for (const size of someOf([{ width: 1440, height: 900 }, LAPTOP])) {
+  for (const size of sweep([{ width: 1440, height: 900 }, LAPTOP])) {
     await page.setViewportSize(size)
     await expect.poll(() => findTruncated(page.locator('.row-description > span'))).toEqual([])
   }
@@ -139,7 +139,7 @@ test('the cause stands above the tree, and leaves the bytes and Apply fix in vie
   expect(scrollbars).toBeLessThanOrEqual(1)
 })
 
-for (const [width, height, tab] of someOf([
+for (const [width, height, tab] of sweep([
   [1440, 900, ''],
   [1280, 720, '&tab=both'],
   [720, 800, ''],

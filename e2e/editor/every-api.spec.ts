@@ -1,6 +1,6 @@
 /**
- * Every API's page opens without a message or a foreign request. React's production build is silent about most mistakes, so with
- * TEST_ALL this runs on a second build, which has React's development checks.
+ * Every API's page opens without a message or a foreign request. React's production build is silent about most mistakes, so at
+ * the level `release` this runs on a second build, which has React's development checks.
  */
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { expect, type Page } from '@playwright/test'
 import apis from '../../codec/catalog/apis.json' with { type: 'json' }
 import { createStaticServer } from '../../cli/server/static-server.ts'
-import { isCommonApi, someApis, someOf, TEST_ALL } from '../../codec/testdata/runs.ts'
+import { isCommonApi, LEVEL, sweep } from '../../codec/testdata/levels.ts'
 import { test } from '../support/shared-tab.ts'
 import { grid, showSide } from '../support/editor.ts'
 import { onConsole } from '../support/service-worker.ts'
@@ -27,7 +27,7 @@ test.describe.configure({ mode: 'default' })
 
 test.beforeAll(async ({ baseURL }) => {
   root = baseURL!
-  if (!TEST_ALL) return
+  if (LEVEL !== 'release') return
   test.setTimeout(BUILD_TIMEOUT_MS)
   const folder = mkdtempSync(join(tmpdir(), 'wirescope-checked-'))
   const server = createStaticServer(folder, '/wirescope/')
@@ -65,7 +65,7 @@ async function expectNoFaults(page: Page, walk: (open: (path: string) => Promise
   })
   // Only the development build recommends React's DevTools, so this shows that it ran.
   const isAdvice = (line: string) => line.includes('React DevTools')
-  expect(faults.filter(isAdvice)).toHaveLength(TEST_ALL ? pageCount : 0)
+  expect(faults.filter(isAdvice)).toHaveLength(LEVEL === 'release' ? pageCount : 0)
   expect(faults.filter((line) => !isAdvice(line))).toEqual([])
 }
 
@@ -92,7 +92,7 @@ test('the front page hydrates without a message', ({ page }) =>
     await waitUntilLoaded(page)
   }))
 
-const sampled = someOf(someApis(apis))
+const sampled = sweep(sweep(apis, { landing: isCommonApi }))
 
 for (let first = 0; first < sampled.length; first += AT_ONCE) {
   const some = sampled.slice(first, first + AT_ONCE)
@@ -104,7 +104,7 @@ for (let first = 0; first < sampled.length; first += AT_ONCE) {
         await expectBothSides(page, name)
         await waitUntilLoaded(page)
         // The prerendered page is usually at the last version. pane.test.tsx renders both versions of the other APIs.
-        for (const version of isCommonApi(name) ? versions.split('-').reverse() : []) {
+        for (const version of isCommonApi({ name }) ? versions.split('-').reverse() : []) {
           if (await versionButton(page, version).isVisible()) continue
           await open(`api/${name}/?v=${version}`)
           await expectBothSides(page, name)

@@ -1,6 +1,6 @@
 /** Lists typed into an element, one fix for one mistake, new rows in view, and commented source code. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { expectValue, hex, openApi, pick, row } from '../support/editor.ts'
 import { fixButton, paste, verdict } from '../support/paste.ts'
 import { test } from '../support/shared-tab.ts'
@@ -51,7 +51,7 @@ test('a list typed into an element takes its place, as one undo step', async ({ 
   await expectValue(page, 'request', BROKERS, '500 elements')
 })
 
-for (const width of someOf([1050, 1280, 1366, 800]))
+for (const width of sweep([1050, 1280, 1366, 800]))
   test(`at ${width} px the verdict shows the error's name, and one fix corrects both counts`, async ({ page }) => {
     await page.setViewportSize({ width, height: 650 })
     await openApi(page, 'CreateTopics', '?v=7&values=smallest')

@@ -1,6 +1,6 @@
 /** The frame pane on paper, magnified, and in windows that are too low for everything. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { encodeFrame } from '#sources'
 import { linkedRequest } from '../support/link.ts'
 import { test } from '../support/shared-tab.ts'
@@ -76,7 +76,7 @@ test('at 200 % zoom the page scrolls as a whole, and a clicked byte stays in vie
   page,
 }) => {
   await page.setViewportSize({ width: 720, height: 450 })
-  for (const api of someOf(['Produce', 'Fetch', 'AlterPartitionReassignments'])) {
+  for (const api of sweep(['Produce', 'Fetch', 'AlterPartitionReassignments'])) {
     await openApi(page, api, '?values=example')
     const rows = page.locator('.is-current :is(.byte-row, .tree-row)')
     expect(await clippedBy(rows), api).toEqual([])

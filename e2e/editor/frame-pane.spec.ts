@@ -1,7 +1,7 @@
 /** Bytes and tree are always in view together: what is clicked does not move, and the other part shows it whole. */
 import { expect, type Page } from '@playwright/test'
 import { listApis } from '#sources'
-import { someOf, spreadOver } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { test } from '../support/shared-tab.ts'
 import { fill, grid, more, openApi, row, tree } from '../support/editor.ts'
 
@@ -77,7 +77,7 @@ const selected = (page: Page) =>
     }
   })
 
-for (const { name } of someOf(spreadOver(listApis(), 5)))
+for (const { name } of sweep(listApis(), { release: 5 }))
   test(`${name}: a click moves neither bytes nor row, and shows both`, async ({ page }) => {
     await openApi(page, name)
     await fill(page, 'request')
@@ -153,14 +153,14 @@ test('the bytes that a length or a checksum covers are outlined', async ({ page 
 })
 
 test('the first byte is high on the screen', async ({ page }) => {
-  for (const [width, height, maxCount] of someOf([
+  for (const [width, height, maxCount] of sweep([
     [1440, 900, 240],
     [390, 844, 500],
     // 200 % zoom of a projector.
     [720, 450, 400],
   ] as const)) {
     await page.setViewportSize({ width, height })
-    for (const api of someOf(['AlterPartitionReassignments', 'OffsetDelete', 'Fetch'])) {
+    for (const api of sweep(['AlterPartitionReassignments', 'OffsetDelete', 'Fetch'])) {
       await openApi(page, api)
       // In Both, each side has a heading.
       const heading = (await page.locator('[data-both] .pane-head').count()) > 0 ? 34 : 0

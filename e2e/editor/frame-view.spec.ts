@@ -1,12 +1,12 @@
 import { expect } from '@playwright/test'
-import { someApis } from '../../codec/testdata/runs.ts'
+import { isCommonApi, sweep } from '../../codec/testdata/levels.ts'
 import apis from '../../codec/catalog/apis.json' with { type: 'json' }
 import { findings } from '../support/axe.ts'
 import { expectValue, openApi, row, tree } from '../support/editor.ts'
 import { test } from '../support/shared-tab.ts'
 
 const AT_ONCE = 16
-const sampled = someApis(apis)
+const sampled = sweep(apis, { landing: isCommonApi })
 
 for (let first = 0; first < sampled.length; first += AT_ONCE) {
   const names = sampled.slice(first, first + AT_ONCE).map(({ name }) => name)

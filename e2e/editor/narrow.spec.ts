@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
 import { openApi, row } from '../support/editor.ts'
 import { pinVersion } from '#sources'
@@ -24,7 +24,7 @@ for (const [width, fonts] of [
   test(`nothing overflows at ${width} px with ${fonts}`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 })
     if (fonts !== 'the fonts of the site') await page.route('**/*.woff2', (route) => route.abort())
-    for (const url of someOf(PAGES)) {
+    for (const url of sweep(PAGES)) {
       await page.goto(url)
       await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
       if (url !== '') {

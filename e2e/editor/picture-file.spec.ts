@@ -16,7 +16,7 @@ import {
   PICTURE_LOOKS,
   pictureToSvg,
 } from '#sources'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { test } from '../support/shared-tab.ts'
 
 const decoded = (name: string, side: Side, version: number, length?: number): Layout => {
@@ -80,7 +80,7 @@ async function sizeAsImage(page: Page, file: string): Promise<readonly number[]>
 
 const SIZES = [{ theme: 'light' }, { theme: 'dark', width: MIN_PICTURE_WIDTH }, { theme: 'dark', width: 1200 }] as const
 
-for (const [name, layoutOf] of someOf(Object.entries(FRAMES)))
+for (const [name, layoutOf] of sweep(Object.entries(FRAMES)))
   test(`a picture of ${name} has each text in its place`, async ({ page }, testInfo) => {
     const layout = layoutOf()
     const caption = `This is ${name}, and these words need more than one line in a narrow picture.`

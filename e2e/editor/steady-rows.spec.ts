@@ -1,6 +1,6 @@
 /** The row that the user works in stays where it is, and Add moves only to show the new row. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { encodeFrame, hexEncode } from '#sources'
 import { severeFindings } from '../support/axe.ts'
 import { expectValue, openApi, row, showView, type } from '../support/editor.ts'
@@ -26,7 +26,7 @@ async function expectTop(element: Locator, top: number): Promise<void> {
 const centre = (element: Locator) => element.evaluate((node) => node.scrollIntoView({ block: 'center' }))
 const warnings = (page: Page) => verdict(page).getByRole('button', { name: /^\d+ warnings?$/ })
 
-for (const size of someOf(WINDOWS)) {
+for (const size of sweep(WINDOWS)) {
   test(`at ${size.width}x${size.height} a warning that comes or goes does not move the edited cell`, async ({
     page,
   }) => {
@@ -59,7 +59,7 @@ for (const size of someOf(WINDOWS)) {
   })
 }
 
-for (const [api, query, path] of someOf([
+for (const [api, query, path] of sweep([
   ['ListOffsets', '?values=example', 'body.Topics[0].Partitions'],
   ['Fetch', '?v=12&values=example', 'body.Topics[0].Partitions'],
   ['CreateTopics', '?v=7&values=example', 'body.Topics[0].Assignments'],
@@ -77,7 +77,7 @@ for (const [api, query, path] of someOf([
     }
   })
 
-for (const [api, path, first, size] of someOf([
+for (const [api, path, first, size] of sweep([
   ['Produce', 'body.TopicData', 1, LAPTOP],
   ['Produce', 'body.TopicData[0].PartitionData', 1, WINDOWS[2]!],
   ['CreateTopics', 'body.Topics', 2, WINDOWS[1]!],

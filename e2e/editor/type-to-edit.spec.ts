@@ -1,6 +1,6 @@
 /** What looks editable takes the typing. Only real mouse and key events are used here. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { TEST_ALL } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { expectValue, hex, openApi, row, valuesMenu } from '../support/editor.ts'
 import { locateByte } from '../support/grid-geometry.ts'
 import { linkedRequest } from '../support/link.ts'
@@ -78,7 +78,9 @@ for (const [index, [kind, api, query, path, typed, shown = `"${TEXT}"`]] of KIND
       if (isFields) await page.getByRole('button', { name: 'Fields', exact: true }).click()
       const [field, place] = [item(page, path), await readPlace(page)]
       // A string is reached in every way, and the other kinds take turns.
-      const ways = Object.entries(WAYS).filter((_, i, all) => TEST_ALL || index === 0 || i === index % all.length)
+      const ways = sweep(Object.entries(WAYS), {
+        landing: (_, i) => index === 0 || i === index % Object.keys(WAYS).length,
+      })
       for (const [way, reach] of ways) {
         await reach(field, isFields)
         await page.keyboard.type(TEXT)

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { findings } from '../support/axe.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
 import { expectHex, openApi, type } from '../support/editor.ts'
@@ -18,17 +18,16 @@ test('the editor leads to the reference of its version and back, and keeps its e
   await expectHex(page, 'request', '00000013 000c 0000 00000000 0000 000161 00000000 0000')
 })
 
-for (const [width, colorScheme] of someOf([
+for (const [width, colorScheme] of sweep([
   [1280, 'light'],
   [390, 'dark'],
 ] as const))
   test(`the reference is accessible and fits ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 })
     await page.emulateMedia({ colorScheme })
-    for (const path of someOf(
-      ['apis/', 'apis/Produce/#v3', 'apis/AlterPartitionReassignments/', 'settings/#acks'],
-      (one) => one.includes('Produce'),
-    )) {
+    for (const path of sweep(['apis/', 'apis/Produce/#v3', 'apis/AlterPartitionReassignments/', 'settings/#acks'], {
+      always: (one) => one.includes('Produce'),
+    })) {
       await page.goto(`reference/${path}`)
       await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
       expect(await findings(page), path).toEqual([])

@@ -1,6 +1,6 @@
 /** The course as a whole. The tests follow its table, so they cover a new unit too. */
 import { expect, type Page, test } from '@playwright/test'
-import { TEST_ALL } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { getUnit, unitBefore, UNITS, unitsOfKind } from '../../app/text/course.ts'
 import { waitUntilCached } from '../support/service-worker.ts'
 
@@ -12,15 +12,15 @@ const stepLink = (page: Page, name: string | RegExp) =>
 
 const progress = (page: Page) => page.getByRole('region', { name: 'Your progress' })
 
-const FIRST_UNITS = UNITS.slice(0, UNITS.indexOf(unitsOfKind('story')[0]!) + 1)
+const TAKEN_UNITS = sweep(UNITS, { landing: (_, i) => i <= UNITS.indexOf(unitsOfKind('story')[0]!) })
 
-/** From the course's page to the end of its first story. With TEST_ALL, through every unit and back to that page. */
+/** From the course's page to the end of its first story. For a release, through every unit and back to that page. */
 async function takeCourse(page: Page): Promise<void> {
   // One click for each step of the course takes minutes on a busy machine.
   test.slow()
   const next = stepLink(page, /^(Next|Finish)/)
   await page.getByRole('link', { name: 'Start', exact: true }).click()
-  for (const { name, number, href } of TEST_ALL ? UNITS : FIRST_UNITS) {
+  for (const { name, number, href } of TAKEN_UNITS) {
     await expect(page.locator('.unit-place')).toContainText(`unit ${number} of ${UNITS.length}`)
     await expect(page).toHaveURL(new RegExp(`/${href}$`))
     await expect(page.locator('main h1, .exercise-head b').first()).toHaveText(name)
@@ -33,7 +33,7 @@ async function takeCourse(page: Page): Promise<void> {
     expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), name).toBe(true)
     await next.click()
   }
-  if (!TEST_ALL) return
+  if (TAKEN_UNITS.length < UNITS.length) return
   // Next alone solves no exercise.
   const readCount = unitsOfKind('lesson', 'chapter', 'story', 'project').length
   await expect(progress(page)).toContainText(`${readCount} of ${UNITS.length} done`)

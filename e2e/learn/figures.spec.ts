@@ -1,6 +1,6 @@
 /** The course's figures by keyboard and touch, on paper and without scripts. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { unitsOfKind } from '../../app/text/course.ts'
 import { findings } from '../support/axe.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
@@ -40,7 +40,7 @@ const findHidden = (figure: Locator): Promise<string[]> =>
 
 test.describe('on a phone, in the dark', () => {
   freshTest.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' })
-  for (const { href } of someOf(LESSONS))
+  for (const { href } of sweep(LESSONS))
     freshTest(`every preset of ${href} works by touch, and an editor covers nothing`, async ({ page }) => {
       await page.goto(href)
       for (const figure of await page.locator('.live-figure:has(.fields)').all()) {

@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
 import { listFolder } from '../../cli/process/folders.ts'
-import { isCommonApi, someOf } from '../../codec/testdata/runs.ts'
+import { isCommonApi, sweep } from '../../codec/testdata/levels.ts'
 import { hex, openApi } from '../support/editor.ts'
 import { locateByte } from '../support/grid-geometry.ts'
 import { verdict } from '../support/paste.ts'
@@ -67,7 +67,10 @@ test('“Change a record’s key”, in each view', async ({ page }) => {
 const WORDINGS = [/watch its length/, /watch its count/, /watch its \d/]
 const ONE_FOR_EACH = WORDINGS.map((wording) => pagesWith('api', wording)[0]!)
 
-for (const api of new Set([...ONE_FOR_EACH, ...someOf(pagesWith('api', /Try it/).filter(isCommonApi))]))
+for (const api of new Set([
+  ...ONE_FOR_EACH,
+  ...sweep(pagesWith('api', /Try it/).filter((name) => isCommonApi({ name }))),
+]))
   test(`“Try it” of ${api}`, async ({ page }) => {
     await openApi(page, api)
     await tryIt(page, 'request')
@@ -90,7 +93,7 @@ test('“Change the client id, and watch its length and the size update”', asy
 test('“Click a boxed value to edit it”, in the course', async ({ page }) => {
   const units = pagesWith('learn', /click a boxed value/i)
   expect(units.length).toBeGreaterThan(0)
-  for (const unit of someOf(units)) {
+  for (const unit of sweep(units)) {
     await page.goto(`learn/${unit}/#${unit === 'connection' ? 'produce' : 'frame'}`)
     const field = page.locator('.frame-text .field:has(.field-box):visible').first()
     await field.locator('.field-box').click()

@@ -4,7 +4,7 @@ import { freshTest, test } from '../support/shared-tab.ts'
 
 test(
   'the course leads to the illustrated connection, and an exchange opens into its bytes',
-  { tag: '@main' },
+  { tag: '@quick' },
   async ({ page }) => {
     await page.goto('learn/')
     await page.getByRole('link', { name: 'Start', exact: true }).click()

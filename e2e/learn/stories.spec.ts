@@ -1,6 +1,6 @@
 /** Every variant of every story, step by step, and the ways into and out of a story. */
 import { expect, type Page } from '@playwright/test'
-import { someOf, spreadOver, TEST_ALL } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { findings } from '../support/axe.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
 import { openStory, VARIANTS } from '../support/stories.ts'
@@ -15,11 +15,11 @@ const truncatedLabels = (page: Page): Promise<string[]> =>
     .evaluateAll((spans) => spans.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.textContent))
 
 /** All stories share one template, so axe and the way to the capture are tested on five of them. */
-const TEMPLATE_SAMPLES = spreadOver(VARIANTS, 5)
+const TEMPLATE_SAMPLES = sweep(VARIANTS, { release: 5 })
 
-for (const variant of someOf(VARIANTS)) {
+for (const variant of sweep(VARIANTS)) {
   const { path, question, anchors, recording } = variant
-  const isSample = someOf(TEMPLATE_SAMPLES).includes(variant)
+  const isSample = TEMPLATE_SAMPLES.includes(variant)
 
   test(`${path} steps by keyboard, and fits a phone`, async ({ page }) => {
     await openStory(page, path)
@@ -135,7 +135,7 @@ test.describe('without JavaScript', () => {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
   })
   freshTest('every story is complete, and links lead from the course to each variant', async ({ page }) => {
-    for (const { path, anchors } of TEST_ALL ? VARIANTS : VARIANTS.slice(0, 4)) {
+    for (const { path, anchors } of sweep(VARIANTS, { landing: (_, i) => i < 4 })) {
       const isFirstVariant = /^learn\/[^/]+\/$/.test(path)
       if (isFirstVariant) await page.goto('learn/')
       await page.locator(`a[href="${path}"]`).first().click()

@@ -1,6 +1,6 @@
 /** A story away from the desk: on a projector, on a tablet, and as a picture. */
 import { expect, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { findings } from '../support/axe.ts'
 import { test } from '../support/shared-tab.ts'
 import { openStory, VARIANTS } from '../support/stories.ts'
@@ -49,11 +49,11 @@ const listFaults = (page: Page, at: number): Promise<string[]> =>
 /** It has the most arrows in a step, and the most state. */
 const DENSEST = 'learn/transaction/'
 
-for (const { path, anchors } of someOf(VARIANTS, (one) => one.path === DENSEST))
+for (const { path, anchors } of sweep(VARIANTS, { always: (one) => one.path === DENSEST }))
   test(`every slide of ${path} is whole and large, and has no later arrow`, async ({ page }) => {
     await openStory(page, `${path}?present`)
     const slides = [...['intro', ...anchors, 'end'].entries()]
-    for (const [i, size] of someOf(PROJECTORS).entries()) {
+    for (const [i, size] of sweep(PROJECTORS).entries()) {
       const isForward = i % 2 === 0
       await page.setViewportSize(size)
       await page.emulateMedia({ colorScheme: isForward ? 'light' : 'dark' })

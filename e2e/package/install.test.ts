@@ -10,7 +10,7 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { publint } from 'publint'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { copyTree, listFolder } from '../../cli/process/folders.ts'
 import { API, decodeFrame, encodeFrame, encodeRecords, valueOf } from '../../codec/index.ts'
 import { startCli } from '../support/start-cli.ts'
@@ -88,7 +88,7 @@ const SOURCES = [
   { name: 'a git URL', prepare: async () => `git+${pathToFileURL(await snapshot()).href}` },
 ]
 
-for (const { name, prepare } of someOf(SOURCES))
+for (const { name, prepare } of sweep(SOURCES))
   describe(`installed from ${name}`, () => {
     const project = newFolder()
     const cli = join(project, 'node_modules/.bin/wirescope')

@@ -3,7 +3,7 @@ import { inspect } from 'node:util'
 import { expect, it } from 'vitest'
 import { decodeMessage, getMessage, listMessages, valueOf } from '../../codec/index.ts'
 import { bytesOf, messageVectors, unknownTagVectors, type Vector } from '../../codec/testdata/fixtures.ts'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { reportApi } from './compat/api-report.mjs'
 import { runProgram, typeErrors } from './programs.ts'
 
@@ -24,7 +24,7 @@ function toChecks({ message, version, body }: Vector): string[] {
 }
 
 it('has types that the decoded vectors satisfy, with and without their version', () => {
-  const checks = new Set(someOf([...messageVectors(), ...unknownTagVectors()]).flatMap(toChecks))
+  const checks = new Set(sweep([...messageVectors(), ...unknownTagVectors()]).flatMap(toChecks))
   expect(checks.size).toBeGreaterThan(500)
   const head = "import type * as M from 'wirescope/messages'\ndeclare const bytes: Uint8Array;"
   expect(typeErrors([head, ...checks].join('\n'))).toEqual([])

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { findings } from '../support/axe.ts'
 import { test } from '../support/shared-tab.ts'
 import { grid, tree } from '../support/editor.ts'
@@ -12,9 +12,7 @@ const PAGES = [
   ['Fetch v17', 'api/Fetch/?v=17&side=response'],
 ] as const
 
-for (const [colorScheme, what, url] of someOf(
-  THEMES.flatMap((theme) => PAGES.map((page) => [theme, ...page] as const)),
-))
+for (const [colorScheme, what, url] of sweep(THEMES.flatMap((theme) => PAGES.map((page) => [theme, ...page] as const))))
   test(`axe finds nothing on ${what} in the ${colorScheme} theme`, async ({ page }) => {
     await page.emulateMedia({ colorScheme })
     await page.goto(url)

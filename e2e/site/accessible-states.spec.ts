@@ -1,6 +1,6 @@
 /** axe finds nothing at all on any kind of page, in any of its states, in both themes. */
 import { expect, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { findings } from '../support/axe.ts'
 import { drop, exchanges, frame } from '../support/conversation.ts'
 import { BROKEN, paste } from '../support/paste.ts'
@@ -168,7 +168,7 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   },
 }
 
-for (const [state, reach] of someOf(Object.entries(STATES)))
+for (const [state, reach] of sweep(Object.entries(STATES)))
   test(`axe finds nothing on ${state}`, async ({ page }) => {
     await reach(page)
     await expect(page.locator('h1')).toBeVisible()

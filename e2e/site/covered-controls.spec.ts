@@ -1,7 +1,7 @@
 /** Nothing covers a control, whatever the font and the size of the window. */
 import { expect, type Page, type Route } from '@playwright/test'
 import { encodeFrame } from '#sources'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { exchanges } from '../support/conversation.ts'
 import { linkedRequest } from '../support/link.ts'
 import { box, BROKEN, causes, verdict } from '../support/paste.ts'
@@ -54,7 +54,7 @@ const WINDOWS = [
   [390, 844],
 ] as const
 
-for (const [font, serve, width, height] of someOf(
+for (const [font, serve, width, height] of sweep(
   FONTS.flatMap((font) => WINDOWS.map((size) => [...font, ...size] as const)),
 ))
   test(`nothing covers a control at ${width}x${height} with ${font}`, async ({ page }) => {

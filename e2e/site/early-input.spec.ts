@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { expect, test, type Locator, type Page, type Route } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { captureBytes } from '../support/conversation.ts'
 import { holdLaterScripts, holdScripts } from '../support/late-parts.ts'
 import { expectHex, grid, hex, row, tree } from '../support/editor.ts'
@@ -165,7 +165,7 @@ test('a dialog that comes late does not open over what the reader turned to', as
   await expect(page.getByRole('dialog')).toHaveCount(0)
 })
 
-for (const width of someOf([1440, 390]))
+for (const width of sweep([1440, 390]))
   test(`neither fonts nor descriptions that load late move bytes and rows at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: 900 })
     const typefaces: Route[] = []

@@ -19,7 +19,7 @@ const PAGES: Record<Route['page'], readonly [url: string, heading: RegExp]> = {
 }
 
 for (const [name, [url, heading]] of Object.entries(PAGES))
-  test(`the ${name} page starts without an error`, { tag: '@main' }, async ({ page }) => {
+  test(`the ${name} page starts without an error`, { tag: '@quick' }, async ({ page }) => {
     const errors: string[] = []
     page.on('pageerror', ({ message }) => errors.push(message))
     await page.goto(url, { waitUntil: 'networkidle' })

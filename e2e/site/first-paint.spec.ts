@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { holdLaterScripts, holdScripts } from '../support/late-parts.ts'
 import { grid, hex, openApi, row, showSide, tree, type, unfold } from '../support/editor.ts'
 
@@ -23,7 +23,7 @@ const go = (page: Page, name: string) =>
     .click()
 
 test('the page of an API paints before any script arrives that its HTML does not name', async ({ page }) => {
-  for (const name of someOf(['Fetch', 'Produce', 'StreamsGroupHeartbeat'])) {
+  for (const name of sweep(['Fetch', 'Produce', 'StreamsGroupHeartbeat'])) {
     await holdLaterScripts(page, `api/${name}/`)
     await page.goto(`api/${name}/`)
     await expectPage(page, name)

@@ -1,5 +1,5 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { openApi, row } from '../support/editor.ts'
 
 /** The message that is shown to everybody. */
@@ -23,7 +23,7 @@ async function overlap(one: Locator, other: Locator): Promise<boolean> {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 }
 
-for (const width of someOf([390, 1100, 1440]))
+for (const width of sweep([390, 1100, 1440]))
   test(`at ${width} px what was copied is said to everybody, beside what one works with, and goes`, async ({
     page,
     context,

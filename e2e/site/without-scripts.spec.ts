@@ -1,6 +1,6 @@
 /** The HTML of the pages: what a reader without scripts gets, and how React hydrates it. */
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { someOf } from '../../codec/testdata/runs.ts'
+import { sweep } from '../../codec/testdata/levels.ts'
 import { grid, row, tree } from '../support/editor.ts'
 import { onConsole } from '../support/service-worker.ts'
 
@@ -65,7 +65,7 @@ async function openWithoutScripts(page: Page, url: string): Promise<() => void> 
   return release
 }
 
-for (const url of someOf(['api/Fetch/', '', 'api/SaslAuthenticate/', 'api/AddPartitionsToTxn/?v=5']))
+for (const url of sweep(['api/Fetch/', '', 'api/SaslAuthenticate/', 'api/AddPartitionsToTxn/?v=5']))
   test(`React hydrates the elements of "${url}" without a message and without a move`, async ({ page }) => {
     const messages: string[] = []
     onConsole(page, (message) => messages.push(message.text()))

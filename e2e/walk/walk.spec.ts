@@ -1,7 +1,6 @@
 /** Seeded random walks over the editor, Decode, Compare and a capture. CONTRIBUTING.md says how to run more of them. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { BrowserContext } from '@playwright/test'
-import { TEST_ALL } from '../../codec/testdata/runs.ts'
 import { freshTest as test } from '../support/shared-tab.ts'
 import { installTranslator } from '../support/translator.ts'
 import { planWalk, type Step, Walk } from './walk.ts'
@@ -37,18 +36,20 @@ async function runWalk(context: BrowserContext, start: Start, takeSteps: (walk: 
   }
 }
 
-function testSeed(seed: number, length: number): void {
+function testSeed(seed: number, length: number, tag: string[] = []): void {
   // Three does not divide the number of starts, so each start is walked both ways.
   const isTranslated = seed % 3 === 1
-  test(`${length} steps from seed ${seed} break no rule${isTranslated ? ' in a translated page' : ''}`, ({
-    context,
-  }) => {
-    test.setTimeout(length * TIMEOUT_PER_STEP_MS)
-    const { url, chooseStep } = planWalk(seed)
-    return runWalk(context, { url, isTranslated }, async (walk) => {
-      while (walk.steps.length < length) await walk.take(chooseStep(walk.tab.now))
-    })
-  })
+  test(
+    `${length} steps from seed ${seed} break no rule${isTranslated ? ' in a translated page' : ''}`,
+    { tag },
+    ({ context }) => {
+      test.setTimeout(length * TIMEOUT_PER_STEP_MS)
+      const { url, chooseStep } = planWalk(seed)
+      return runWalk(context, { url, isTranslated }, async (walk) => {
+        while (walk.steps.length < length) await walk.take(chooseStep(walk.tab.now))
+      })
+    },
+  )
 }
 
 if (WALK_REPLAY)
@@ -64,5 +65,5 @@ else if (WALK_SEEDS) {
   for (let seed = first; seed <= last; seed++) testSeed(seed, LENGTH)
 } else {
   testSeed(SHORT_WALK.seed, SHORT_WALK.length)
-  if (TEST_ALL) for (const seed of FIXED_SEEDS) testSeed(seed, LENGTH)
+  for (const seed of FIXED_SEEDS) testSeed(seed, LENGTH, ['@release'])
 }

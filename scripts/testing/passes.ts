@@ -3,7 +3,8 @@ import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { globSync, lstatSync, mkdirSync, readFileSync, readlinkSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Level, Piece } from './pieces.ts'
+import type { Level } from '../../codec/testdata/levels.ts'
+import type { Piece } from './pieces.ts'
 
 /** A file with another version is ignored, and its piece runs again. */
 const FORMAT_VERSION = 1

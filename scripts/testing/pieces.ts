@@ -1,7 +1,7 @@
 /** Reads the arguments of `npm test` and `.ci/run`, and divides their run into pieces: stages, and shards of the long ones. */
 import { parseArgs } from 'node:util'
+import type { Level } from '../../codec/testdata/levels.ts'
 
-export type Level = 'quick' | 'landing' | 'release'
 export type StageName = 'build' | 'types' | 'lint' | 'format' | 'unit' | 'built' | 'e2e' | 'kafka' | 'browsers'
 
 /** As Vitest and Playwright take it: `2/4`. */

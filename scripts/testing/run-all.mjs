@@ -39,7 +39,7 @@ const CORES_PER_STAGE = 2
 /** Programs that some tests use. Those tests skip themselves where the program is missing. */
 const OPTIONAL_PROGRAMS = ['bash', 'python3', 'lz4', 'zstd', 'tshark', 'nginx']
 
-/** For `compile-literals.test.ts`. No run requires them. */
+/** For `compile-literals.landing.test.ts`. No run requires them. */
 const COMPILERS = ['gcc', 'go', 'javac', 'rustc', 'ruby', 'escript', 'elixir']
 
 const options = readOptions()
@@ -57,16 +57,13 @@ const MIN_CONCURRENCY = isQuick ? 2 : 1
 /** Stages that run at once. */
 const CONCURRENCY = Math.max(MIN_CONCURRENCY, Math.floor(availableParallelism() / CORES_PER_STAGE))
 
-/** @param {string} option @returns {string} */
-const ifQuick = (option) => (isQuick ? ` ${option}` : '')
-
 /** @param {Piece} piece */
 const shardOption = ({ shard }) => (shard === undefined ? '' : ` --shard=${shard}`)
 
 /** @type {Stage} */
 const VITEST = {
   script: (piece) =>
-    `test:${piece.stage} -- --reporter=default --reporter=json --outputFile.json=${reportPathOf(piece)}${shardOption(piece)}${ifQuick('--tags-filter "law or not slow"')}`,
+    `test:${piece.stage} -- --reporter=default --reporter=json --outputFile.json=${reportPathOf(piece)}${shardOption(piece)}`,
   read: (report) => ({
     ...reports.countVitest(report),
     failures: reports.failuresInVitest(report),
@@ -78,7 +75,7 @@ const VITEST = {
 /** @type {Stage} */
 const PLAYWRIGHT = {
   // Playwright empties its output folder at the start, which would delete the screenshots of the shard before.
-  script: (piece) => `test:e2e -- --output=test-results/${piece.name}${shardOption(piece)}${ifQuick('--grep @main')}`,
+  script: (piece) => `test:e2e -- --output=test-results/${piece.name}${shardOption(piece)}`,
   // Playwright lists its failures itself at the end of its log.
   read: (report) => ({ ...reports.countPlaywright(report), files: reports.timesInPlaywright(report) }),
   progress: reports.progressOfPlaywright,
@@ -109,8 +106,7 @@ if (isStrict && kafkaProblem !== undefined) refuse(kafkaProblem)
 
 // A change must not fail because a rare random value appeared in this run, and not in the one before it.
 process.env.TEST_SEED ??= '1'
-if (isAll) process.env.TEST_ALL = '1'
-if (isQuick) process.env.TEST_QUICK = '1'
+process.env.TEST_LEVEL = options.level
 
 const tree = hashTree()
 if (options.resumes && tree === undefined) refuse('--resume needs a Git checkout, to tell whether a file has changed.')

@@ -2,7 +2,7 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import { renderToString } from 'react-dom/server'
 import { beforeAll, describe, expect, it, vi } from 'vitest'
 import { listApis, smallestFrame } from '../../../codec/index.ts'
-import { someApis } from '../../../codec/testdata/runs.ts'
+import { isCommonApi, sweep } from '../../../codec/testdata/levels.ts'
 import { createByteDocument } from '../../document/create-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import {
@@ -57,7 +57,7 @@ const SIDES = ['request', 'response'] as const
 
 describe('the first HTML of a frame pane', () => {
   it('has all bytes and rows, and nothing that was measured, at the first and the last version of an API', () => {
-    for (const api of someApis(listApis()))
+    for (const api of sweep(listApis(), { landing: isCommonApi }))
       for (const [side, version] of SIDES.flatMap((one) =>
         [api.versions.lo, api.versions.hi].map((v) => [one, v] as const),
       )) {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { exampleFrame, type FrameSpec, getApi, hexDecode, labelValue, spliced } from '../../../codec/index.ts'
-import { someOf } from '../../../codec/testdata/runs.ts'
+import { sweep } from '../../../codec/testdata/levels.ts'
 import { layoutOf, NO_FORMATS } from '../../document/source.ts'
 import { judge } from '../../viewer/diagnosis/verdict.ts'
 import { runsOfRows } from '../../viewer/grid/runs.ts'
@@ -46,14 +46,14 @@ it('does not unmask what a malformed frame hides, until secrets are shown', () =
 })
 
 it.each(
-  someOf<[string, number]>([
+  sweep<[string, number]>([
     ['Metadata', 12],
     ['Produce', 9],
     ['CreateTopics', 4],
   ]),
 )(
   'covers every byte once and can be drawn, whichever byte of %s v%i is lost or added',
-  { tags: 'slow' },
+  { tags: 'landing' },
   (name, version) => {
     const right = exampleFrame(getApi(name)!, 'request', version)
     let count = 0

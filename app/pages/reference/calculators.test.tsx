@@ -1,4 +1,3 @@
-// @module-tag slow
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { currentUrl } from '../../routing/browser-history.ts'

@@ -61,7 +61,7 @@ export interface Variant {
   readonly values?: Readonly<Record<string, (arrow: ArrowLookup) => string | number>>
   /** The problem, in paragraphs. */
   readonly intro: readonly string[]
-  /** Six to twelve; `stories.test.ts` checks it. */
+  /** Six to twelve; `stories.landing.test.ts` checks it. */
   readonly steps: readonly StoryStep[]
   readonly ending: Ending
 }

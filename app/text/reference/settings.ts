@@ -1,5 +1,5 @@
 /**
- * Every Kafka setting that our texts name, by who has it. app/features/search/search-settings.test.ts finds the missing
+ * Every Kafka setting that our texts name, by who has it. app/features/search/search-settings.landing.test.ts finds the missing
  * ones. After adding one, run `npm run kafka:settings`, which checks its owner and generates its type and default.
  */
 

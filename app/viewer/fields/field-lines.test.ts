@@ -5,7 +5,7 @@ import { frameLines, locateCell } from './field-lines.ts'
 
 it(
   'has a cell for every byte of every example, also of a truncated one, and closes every bracket',
-  { tags: 'slow' },
+  { tags: 'landing' },
   () => {
     for (const api of listApis())
       for (const side of SIDES) {

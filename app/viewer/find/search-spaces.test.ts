@@ -12,7 +12,7 @@ import {
   namePlace,
 } from '../../../codec/index.ts'
 import { largeFetch, largeMetadata } from '../../../codec/testdata/large-frames.ts'
-import { someApis } from '../../../codec/testdata/runs.ts'
+import { isCommonApi, sweep } from '../../../codec/testdata/levels.ts'
 import { describeEntry } from '../tree/describe-row.ts'
 import { ALL_OPEN } from '../tree/expansion.ts'
 import { flattenLayout } from '../tree/flatten.ts'
@@ -101,32 +101,36 @@ it('finds a secret only while it is shown', async () => {
   }
 })
 
-it.each(someApis(listApis()))('$name: each shown name and scalar value finds its row', { tags: 'slow' }, (api) => {
-  for (const side of ['request', 'response'] as const)
-    for (const version of [api.versions.lo, api.versions.hi])
-      for (const isCompact of [true, false]) {
-        const wire = decodeFrame(exampleFrame(api, side, version), { side, apiKey: api.apiKey, version })
-        const flat = flattenLayout(wire, { isCompact, expansion: ALL_OPEN })
-        for (let entry = 0; entry < flat.length; entry++) {
-          const row = flat.row(entry)
-          const hasValue = wire.isLeaf(row) && !wire.shape(row).secret && !flat.absent(entry)
-          const values = hasValue ? [labelValue(wire, row).text, describeEntry(flat, entry, null).meaning] : []
-          // A long value is shown up to an ellipsis.
-          for (const text of [rowName(flat, entry), ...values].map((one) => one.split('…')[0]!).filter(Boolean)) {
-            const found = findInSpaces(
-              { wire, contents: [], skipped: '' },
-              { text, form: 'any', isEveryField: !isCompact },
-            )
-            const rows = found.map((match) => match.row ?? wire.at(match.start))
-            expect(rows, `${text} in ${side} v${version} at ${wire.path(row)}`).toContain(row)
+it.each(sweep(listApis(), { landing: isCommonApi }))(
+  '$name: each shown name and scalar value finds its row',
+  { tags: 'landing' },
+  (api) => {
+    for (const side of ['request', 'response'] as const)
+      for (const version of [api.versions.lo, api.versions.hi])
+        for (const isCompact of [true, false]) {
+          const wire = decodeFrame(exampleFrame(api, side, version), { side, apiKey: api.apiKey, version })
+          const flat = flattenLayout(wire, { isCompact, expansion: ALL_OPEN })
+          for (let entry = 0; entry < flat.length; entry++) {
+            const row = flat.row(entry)
+            const hasValue = wire.isLeaf(row) && !wire.shape(row).secret && !flat.absent(entry)
+            const values = hasValue ? [labelValue(wire, row).text, describeEntry(flat, entry, null).meaning] : []
+            // A long value is shown up to an ellipsis.
+            for (const text of [rowName(flat, entry), ...values].map((one) => one.split('…')[0]!).filter(Boolean)) {
+              const found = findInSpaces(
+                { wire, contents: [], skipped: '' },
+                { text, form: 'any', isEveryField: !isCompact },
+              )
+              const rows = found.map((match) => match.row ?? wire.at(match.start))
+              expect(rows, `${text} in ${side} v${version} at ${wire.path(row)}`).toContain(row)
+            }
           }
         }
-      }
-})
+  },
+)
 
-it.each(someApis(listApis()))(
+it.each(sweep(listApis(), { landing: isCommonApi }))(
   '$name: a truncated response is searched, and each match has a place',
-  { tags: 'slow' },
+  { tags: 'landing' },
   async (api) => {
     const spec = { side: 'response', apiKey: api.apiKey, version: api.versions.hi } as const
     const bytes = exampleFrame(api, spec.side, spec.version)
@@ -146,7 +150,7 @@ it('names the member that a topic is assigned to', async () => {
   expect(await search(sync, 'SALES')).toEqual(['m-1 / sales / Topic: text'])
 })
 
-it('finds names in a large plain batch that is not laid out yet, and its text once', { tags: 'slow' }, async () => {
+it('finds names in a large plain batch that is not laid out yet, and its text once', { tags: 'landing' }, async () => {
   const records = Array.from({ length: 5000 }, (_, i) => ({ key: null, value: new TextEncoder().encode(`sale-${i}.`) }))
   const body = { responses: [{ topic: 'sales', partitions: [{ records: await encodeRecords([{ records }]) }] }] }
   const spec = { side: 'response', apiKey: API.Fetch, version: 12 } as const

@@ -12,7 +12,7 @@ function addProducer(scene: Scene, id: string, clientSoftwareName: string | unde
 
 it.each([1, 3, 500])(
   'counts %i clients in the heading, the table and the profiles, as they arrive',
-  { tags: 'slow' },
+  { tags: 'landing' },
   (count) => {
     const scene = new Scene()
     const { inspection, model } = scene

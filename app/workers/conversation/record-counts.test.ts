@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { listFolder } from '../../../cli/process/folders.ts'
 import { runWith } from '../../../cli/testing/fake-io.ts'
-import { someOf } from '../../../codec/testdata/runs.ts'
+import { sweep } from '../../../codec/testdata/levels.ts'
 import { ORDERS_ID, topicIdCaptures } from '../../../codec/testdata/topic-id-captures.ts'
 import { ConversationReader } from './conversation-reader.ts'
 import type { RecordsState } from './record-list.ts'
@@ -69,9 +69,9 @@ async function openPage(bytes: Uint8Array, filter: string, names = new Map<strin
   return { reader, settle, settleAfter }
 }
 
-it.each(someOf([...CAPTURES.keys()], (name) => name in TOTALS || name in topicIdCaptures))(
+it.each(sweep([...CAPTURES.keys()], { always: (name) => name in TOTALS || name in topicIdCaptures }))(
   '%s',
-  { tags: 'slow' },
+  { tags: 'landing' },
   async (name) => {
     const bytes = CAPTURES.get(name)!()
     const listed = countListed((await runOnFile(bytes, 'records', '-f', 'jsonl')).out)

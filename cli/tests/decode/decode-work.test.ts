@@ -53,15 +53,19 @@ async function workFor(sizes: Sizes, format: string): Promise<number> {
 
 const FORMATS = ['tree', 'json', 'jsonl', 'hex', 'markdown']
 
-it.each(FORMATS)('takes as much work for a record among many as among few, as %s', { tags: 'slow' }, async (format) => {
-  for (const attributes of [0, 1]) {
-    const few = await workFor({ batches: 1, records: 100, attributes }, format)
-    expect(few).toBeGreaterThan(10)
-    expect(await workFor({ batches: 1, records: 600, attributes }, format)).toBeLessThan(few * 1.2)
-  }
-})
+it.each(FORMATS)(
+  'takes as much work for a record among many as among few, as %s',
+  { tags: 'landing' },
+  async (format) => {
+    for (const attributes of [0, 1]) {
+      const few = await workFor({ batches: 1, records: 100, attributes }, format)
+      expect(few).toBeGreaterThan(10)
+      expect(await workFor({ batches: 1, records: 600, attributes }, format)).toBeLessThan(few * 1.2)
+    }
+  },
+)
 
-it.each(FORMATS)('writes the text of a large frame in pieces, as %s', { tags: 'slow' }, async (format) => {
+it.each(FORMATS)('writes the text of a large frame in pieces, as %s', { tags: 'landing' }, async (format) => {
   const input = await produce({ batches: 1, records: 3000 })
   const lengths: number[] = []
   const write = (text: string | Uint8Array): Promise<void> => Promise.resolve(void lengths.push(text.length))

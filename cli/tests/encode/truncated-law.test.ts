@@ -1,11 +1,10 @@
-// @module-tag slow
 /** `encode` and `send` never complete a truncated frame, and never join the two sides of a gap. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { decodeRequest, hexEncode, toKafkaJson, valueOf, type Value } from '../../../codec/index.ts'
 import { seededPick } from '../../../codec/testdata/diagnosis-trials.ts'
 import { xxd } from '../../../codec/testdata/paste/dump-writers.ts'
 import { RECORDED } from '../../../codec/testdata/recorded-frames.ts'
-import { lawRuns } from '../../../codec/testdata/runs.ts'
+import { sweep } from '../../../codec/testdata/levels.ts'
 import { pcapFile } from '../../../codec/testdata/traffic/files.ts'
 import { scripted, toPackets } from '../../../codec/testdata/traffic/scripted.ts'
 import { runWith } from '../../testing/fake-io.ts'
@@ -97,9 +96,9 @@ async function send(input: string | Uint8Array, ...options: string[]) {
   return { ...outcome, sent: broker.received.splice(0).map((bytes) => bytes.toString('hex')) }
 }
 
-it('encode refuses a truncated frame with any option, and says why', { tags: 'law' }, async () => {
+it('encode refuses a truncated frame with any option, and says why', async () => {
   const pick = seededPick(SEED)
-  for (const { whole, known, input, name } of generateTrials(lawRuns(300)))
+  for (const { whole, known, input, name } of generateTrials(sweep(300, { quick: 5 })))
     for (const json of await listJson(input, whole)) {
       const options = pick([
         [],
@@ -116,8 +115,8 @@ it('encode refuses a truncated frame with any option, and says why', { tags: 'la
     }
 })
 
-it('send refuses a truncated frame, or sends only its start, with its own size', { tags: 'law' }, async () => {
-  for (const { whole, input, name } of generateTrials(lawRuns(120)))
+it('send refuses a truncated frame, or sends only its start, with its own size', async () => {
+  for (const { whole, input, name } of generateTrials(sweep(120, { quick: 2 })))
     for (const given of [input, ...(await listJson(input, whole))]) {
       const { status, sent, notes } = await send(given)
       const isStart = (hex: string): boolean => hexEncode(whole).startsWith(hex) && hex.length < 2 * whole.length
@@ -126,9 +125,9 @@ it('send refuses a truncated frame, or sends only its start, with its own size',
     }
 })
 
-it('send sends only whole frames of a dump with a gap', { tags: 'law' }, async () => {
+it('send sends only whole frames of a dump with a gap', async () => {
   const pick = seededPick(SEED)
-  for (let i = 0; i < lawRuns(120); i++) {
+  for (let i = 0; i < sweep(120, { quick: 2 }); i++) {
     const frames = range(0, 3).map(() => pick(pick(REQUESTS)).bytes)
     // A gap that begins exactly after a frame belongs to no frame.
     const first = requestOf('DescribeGroups', 0, { groups: ['a'.repeat(8 + pick([0, 0, 1]))] })
@@ -150,7 +149,7 @@ const COMMIT = requestOf('OffsetCommit', 8, {
   topics: [{ name: 'orders', partitions: [0, 1, 2].map((partitionIndex) => ({ partitionIndex })) }],
 })
 
-describe('a size is not added to a truncated request', () => {
+describe('a size is not added to a truncated request', { tags: 'landing' }, () => {
   const start = hexEncode(COMMIT.subarray(4, 60))
 
   it('by send', async () => {
@@ -164,7 +163,7 @@ describe('a size is not added to a truncated request', () => {
   })
 })
 
-describe('a whole request with a size that is too large is not truncated', () => {
+describe('a whole request with a size that is too large is not truncated', { tags: 'landing' }, () => {
   const wrong = Buffer.from(COMMIT.with(3, COMMIT[3]! + 4))
 
   it.each([hexEncode(wrong), captureOf(wrong, 9999)])('in input %#', async (input) => {

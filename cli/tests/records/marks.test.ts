@@ -1,4 +1,3 @@
-// @module-tag slow
 /** A filter sees what a record's row shows. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
@@ -8,7 +7,7 @@ import { Scene, toCapture } from '../../../codec/testdata/scene.ts'
 import { fetch, onTopic, times } from '../../../codec/testdata/scene-steps.ts'
 import { readExchanges } from '../../../codec/public/read-capture.ts'
 import { runWith } from '../../testing/fake-io.ts'
-import { lawCases } from '../../../codec/testdata/runs.ts'
+import { sweep } from '../../../codec/testdata/levels.ts'
 
 const linesOf = async (input: Uint8Array, ...args: string[]): Promise<string[]> =>
   (await runWith(args, input)).out.split('\n').slice(0, -1)
@@ -17,8 +16,8 @@ const linesOf = async (input: Uint8Array, ...args: string[]): Promise<string[]> 
 const shows = (line: string, mark: string): boolean =>
   /(?: \[[^\]]*\])*$/.exec(line.slice(-200))![0].includes(`[${mark}]`)
 
-describe.each(lawCases(listRecordings()))('%s', (path) => {
-  it('has exactly the rows with a mark selected by it, and the others by its negation', { tags: 'law' }, async () => {
+describe.each(sweep(listRecordings(), { quick: 3, landing: Infinity }))('%s', (path) => {
+  it('has exactly the rows with a mark selected by it, and the others by its negation', async () => {
     const input = readFileSync(path)
     const all = await linesOf(input, 'records')
     for (const mark of ['aborted', 'committed', 'tombstone']) {
@@ -28,7 +27,7 @@ describe.each(lawCases(listRecordings()))('%s', (path) => {
   })
 })
 
-it('selects the exchanges that have such a record, in a file and in a pipe', async () => {
+it('selects the exchanges that have such a record, in a file and in a pipe', { tags: 'landing' }, async () => {
   const input = readFileSync('codec/testdata/captures/transactions/timeout.pcap.gz')
   const placesOf = (lines: string[]): string[] =>
     lines.map((line) => JSON.parse(line) as { stream: number; n: number }).map(({ stream, n }) => `${stream} ${n}`)
@@ -50,16 +49,21 @@ it.each([
   ['EndTxn is:aborted', 'Committed=false'],
   ['EndTxn Committed', 'Committed=true -error'],
   ['EndTxn -committed', 'EndTxn (error || Committed=false)'],
-])('selects the same exchanges by %s as by %s, in the CLI and the library', async (filter, byField) => {
-  const input = readFileSync('public/captures/stories/transaction.pcap.gz')
-  const expected = await linesOf(input, 'frames', '--filter', byField)
-  expect(expected).not.toEqual([])
-  expect(await linesOf(input, 'frames', '--filter', filter)).toEqual(expected)
-  expect(await Array.fromAsync(readExchanges(input, { filter }))).toHaveLength(expected.length)
-})
+])(
+  'selects the same exchanges by %s as by %s, in the CLI and the library',
+  { tags: 'landing' },
+  async (filter, byField) => {
+    const input = readFileSync('public/captures/stories/transaction.pcap.gz')
+    const expected = await linesOf(input, 'frames', '--filter', byField)
+    expect(expected).not.toEqual([])
+    expect(await linesOf(input, 'frames', '--filter', filter)).toEqual(expected)
+    expect(await Array.fromAsync(readExchanges(input, { filter }))).toHaveLength(expected.length)
+  },
+)
 
 it.each(['aborted', 'committed', 'tombstone'])(
   'searches the content for %s only in quotes or with a key',
+  { tags: 'landing' },
   async (word) => {
     const segment = await encodeRecords([{ records: [{ key: null, value: utf8Encode(`was ${word}`) }] }])
     expect(await linesOf(segment, 'records', '--filter', word)).toEqual([])
@@ -68,7 +72,7 @@ it.each(['aborted', 'committed', 'tombstone'])(
   },
 )
 
-it.each([1, 3, 500])('finds the last of %i groups in __consumer_offsets', async (count) => {
+it.each([1, 3, 500])('finds the last of %i groups in __consumer_offsets', { tags: 'landing' }, async (count) => {
   const keyOf = (group: string): Uint8Array =>
     Uint8Array.of(0, 1, 0, group.length, ...utf8Encode(group), 0, 1, 0x61, 0, 0, 0, 0)
   const records = await encodeRecords([{ records: times(count).map((i) => ({ key: keyOf(`g${i}x`), value: null })) }])

@@ -143,7 +143,7 @@ it.each<[string, string | Uint8Array, object[]]>([
   expect((await listRecords(input)).records).toMatchObject(expected)
 })
 
-it('keeps a value of several lines whole where a long text is split', { tags: 'slow' }, async () => {
+it('keeps a value of several lines whole where a long text is split', { tags: 'landing' }, async () => {
   const value = 'a line\n'.repeat(2000) + 'end'
   const input = Array.from({ length: 80 }, (_, offset) => `Offset:${offset}\tk\t${value}\n`).join('')
   const { records } = await listRecords(input)

@@ -60,7 +60,7 @@ describe('a term from a row', () => {
     )
   })
 
-  it.each(listRecordings())('selects its rows in %s', { tags: 'slow' }, async (path) => {
+  it.each(listRecordings())('selects its rows in %s', { tags: 'landing' }, async (path) => {
     await expectLaw(readFileSync(path), (lines) => lines.slice(lines.length >> 1).slice(0, 1), ['='])
   })
 

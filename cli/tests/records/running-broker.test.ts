@@ -132,7 +132,7 @@ it('names an archive in a folder, and reads one that is a value', async () => {
   expect(notes).toContain('old.tar: The file is a tar archive. Extract it first.')
 })
 
-it.each([1, 3, 500])('names the folder of each record, if a partition has %i', { tags: 'slow' }, async (count) => {
+it.each([1, 3, 500])('names the folder of each record, if a partition has %i', { tags: 'landing' }, async (count) => {
   const brokers = Array.from({ length: count }, (_, i) => `b${i}`)
   const replicas = Object.fromEntries(brokers.map((name) => [`${name}/paid-0/${ZERO}.log`, PAID]))
   const { out } = await run(

@@ -59,7 +59,7 @@ const withoutNames = ({ topics, ...rest }: Plain): object => ({ ...rest, topics:
 const hasCount = (apiKey: number, version: number): boolean => version >= (apiKey === 0 ? 3 : 4) || apiKey > 1
 
 describe('facts that are read without rows are those of the rows', () => {
-  it('in the examples of all APIs at all versions', { tags: 'slow' }, () => {
+  it('in the examples of all APIs at all versions', { tags: 'landing' }, () => {
     let checked = 0
     for (const api of listApis())
       for (let version = api.versions.lo; version <= api.versions.hi; version++)
@@ -101,7 +101,7 @@ describe('facts that are read without rows are those of the rows', () => {
 
   const folder = new URL('../../testdata/captures/', import.meta.url)
   const captures = listFolder(folder).filter((name) => /\.pcap(ng)?\.gz$/.test(name))
-  it.each(captures)('in %s', { tags: 'slow' }, async (name) => {
+  it.each(captures)('in %s', { tags: 'landing' }, async (name) => {
     const list = new FrameList()
     const notes = new ConversationNotes(list)
     const file = new Uint8Array(gunzipSync(readFileSync(new URL(name, folder))))

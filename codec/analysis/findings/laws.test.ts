@@ -1,5 +1,4 @@
-/** The four laws of findings, on all recordings. incidents.test.ts has the last two on made-up traffic of any size. */
-// @module-tag slow
+/** The four laws of findings, on all recordings. incidents.landing.test.ts has the last two on made-up traffic of any size. */
 import { describe, expect, it } from 'vitest'
 import { groupBy } from '../../bytes/lists.ts'
 import {
@@ -14,14 +13,15 @@ import {
   Traffic,
 } from '../../index.ts'
 import { ALL_CAPTURES, cutStart, readPackets } from '../../testdata/cut-captures.ts'
-import { lawCases, memoize, someOf, TEST_ALL } from '../../testdata/runs.ts'
+import { sweep } from '../../testdata/levels.ts'
+import { memoize } from '../../testdata/memoize.ts'
 import { hasCode } from './codes.ts'
 import { sharedTime } from './episodes.ts'
 import { rankOf } from './finding.ts'
 import { isMoveSymptom } from './rules/leader-moves.ts'
 
 const CHUNKS = 12
-const CUTS = TEST_ALL ? [0.15, 0.3, 0.45, 0.6, 0.8] : [0.3, 0.6]
+const CUTS = sweep([0.15, 0.3, 0.45, 0.6, 0.8], { landing: (_, i) => i % 2 === 1 })
 
 async function* inChunks(file: Buffer, afterEach?: () => void): AsyncGenerator<Uint8Array> {
   // The first chunks are small, because the directions of connections are then still unknown.
@@ -75,7 +75,7 @@ const WITHOUT_THEIR_CAUSE: Readonly<Record<string, string>> = {
 const PINNED =
   /busy-cluster|failing-clients|tls12-chacha20|sasl-session-expired|healthy-skip-backlog|captures\/transaction/
 
-describe.each(lawCases(someOf(ALL_CAPTURES, (path) => PINNED.test(path))))('%s', { tags: 'law' }, (path) => {
+describe.each(sweep(ALL_CAPTURES, { quick: 3, always: (path) => PINNED.test(path) }))('%s', (path) => {
   it('has the same summary if the page asks after every chunk', async () => {
     const analysis = new ConversationAnalysis(new FrameList())
     const { inspection, list } = analysis
@@ -131,22 +131,22 @@ it.each([
   ['lag', ['consumer-lag', 'slow-replication', 'slow-replication']],
   ['rebalance', []],
   ['rolling', ['broker-down', 'broker-down', 'broker-down', 'broker-down']],
-])('finds in %s only %j', async (name, codes) => {
+])('finds in %s only %j', { tags: 'landing' }, async (name, codes) => {
   expect(nestFindings(await onBusyCluster(name)).map(({ finding }) => finding.code)).toEqual(codes)
 })
 
-it('takes a failed verification for no lack of replicas', async () => {
+it('takes a failed verification for no lack of replicas', { tags: 'landing' }, async () => {
   const text = (await onBusyCluster('rolling')).map(({ what }) => what).join('\n')
   expect(text).toContain('Unable to verify')
   expect(text).not.toMatch(/few(?:er)? replicas/)
 })
 
-it('names the producer of a hung transaction where that is proven', async () => {
+it('names the producer of a hung transaction where that is proven', { tags: 'landing' }, async () => {
   const [finding] = await onBusyCluster('hang')
   expect(finding!.what).toMatch(/(?:It|On \S+, it) is transaction ledger-tx/)
 })
 
-it('counts no incident more often under a filter', async () => {
+it('counts no incident more often under a filter', { tags: 'landing' }, async () => {
   const inspection = new Inspection(new FrameList())
   const chunks = inChunks(readPackets('codec/testdata/busy-cluster/rolling.pcap.gz'))
   await readConversation({ name: 'recording', chunks }, inspection.list, { sink: inspection.add })

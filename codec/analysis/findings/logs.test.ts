@@ -20,7 +20,7 @@ it.each([
     'error broker-down',
     /^Broker 3 left .* too few replicas are in sync to write to deposits-0 \(min\.insync\.replicas\)/,
   ],
-])('%s gives %s', { tags: 'slow' }, async (name, kind, pattern) => {
+])('%s gives %s', { tags: 'landing' }, async (name, kind, pattern) => {
   const { findings } = await read(name)
   expect(`${findings[0]!.severity} ${findings[0]!.code}`).toBe(kind)
   expect(findings[0]!.message).toMatch(pattern)
@@ -34,7 +34,7 @@ it.each([
   ['java-debug', 'booking-api', { 'omitted-records': 116 }],
   // The first two lines lack their requests.
   ['broker-2-requests', 'search-api', { 'omitted-records': 708, 'truncated-frame': 2 }],
-])('%s does not say that %s produced no records', { tags: 'slow' }, async (name, id, truncated) => {
+])('%s does not say that %s produced no records', { tags: 'landing' }, async (name, id, truncated) => {
   const summary = await read(name)
   expect(summary.clients.find((one) => one.id === id)).toMatchObject({ produced: null, fetched: 0 })
   expect(summary.coverage.truncated).toEqual(truncated)
@@ -48,6 +48,6 @@ it('draws a logged Produce without a number of records, and does not call it tru
   expect(writes.join()).not.toContain('truncated')
 })
 
-it('takes the records that a log omits for no seek', { tags: 'slow' }, async () => {
+it('takes the records that a log omits for no seek', { tags: 'landing' }, async () => {
   expect((await read('omitted-records')).findings).toEqual([])
 })

@@ -1,4 +1,4 @@
-/** Where each finding begins, and its healthy twin, on made-up traffic. cli/tests/incidents.test.ts has the recordings. */
+/** Where each finding begins, and its healthy twin, on made-up traffic. cli/tests/incidents.landing.test.ts has the recordings. */
 import { describe, expect, it } from 'vitest'
 import { encodeRecords } from '../../index.ts'
 import { Scene } from '../../testdata/scene.ts'

@@ -11,7 +11,7 @@
  * `adviseFor` in `settings.ts` names settings as the client calls them.
  * 3. Test it in `rules.test.ts` on made-up traffic (codec/testdata/scene.ts), and describe it in docs/findings.md.
  * 4. Script the incident in scripts/kafka/incidents/faults.mjs, and record it with `npm run kafka:incidents -- NAME`.
- * List the recording in codec/testdata/incidents/README.md and in `INCIDENTS` in cli/tests/incidents.test.ts, which fails for
+ * List the recording in codec/testdata/incidents/README.md and in `INCIDENTS` in cli/tests/incidents.landing.test.ts, which fails for
  * a finding without one.
  */
 import { wrongAssignment } from './rules/assignments.ts'

@@ -12,7 +12,8 @@ import {
   summarise,
   valueOf,
 } from '../../index.ts'
-import { memoize, someOf } from '../../testdata/runs.ts'
+import { sweep } from '../../testdata/levels.ts'
+import { memoize } from '../../testdata/memoize.ts'
 import { type Body, Scene } from '../../testdata/scene.ts'
 import { fetch, type Link, NO_RECORDS, produce, produced, ten, times } from '../../testdata/scene-steps.ts'
 import { chunksOf } from '../../testdata/traffic/found-frames.ts'
@@ -136,19 +137,23 @@ const withoutAdviceOnReplicas = (finding: Causes[number]): Causes[number] => ({
   advice: finding.advice.replace(' With more than one replica, another broker could take over.', ''),
 })
 
-describe.each(someOf(FILES))('%s', (file) => {
-  it.each(Object.keys(ODDITIES))('keeps its first finding and its alarms with %s', { tags: 'slow' }, async (name) => {
-    const original = await originalOf(file)
-    const expected = CHANGE_REPLICAS.includes(name) ? original.map(withoutAdviceOnReplicas) : original
-    expectSame(await listCauses(file, ODDITIES[name]), expected)
-  })
+describe.each(sweep(FILES))('%s', (file) => {
+  it.each(Object.keys(ODDITIES))(
+    'keeps its first finding and its alarms with %s',
+    { tags: 'landing' },
+    async (name) => {
+      const original = await originalOf(file)
+      const expected = CHANGE_REPLICAS.includes(name) ? original.map(withoutAdviceOnReplicas) : original
+      expectSame(await listCauses(file, ODDITIES[name]), expected)
+    },
+  )
 
-  it('keeps them when another topic is deleted', { tags: 'slow' }, async () => {
+  it('keeps them when another topic is deleted', { tags: 'landing' }, async () => {
     const original = await originalOf(file)
     expectSame(await listCauses(file, {}, EVENTS['a deleted topic'], original[0]?.start ?? 0), original)
   })
 
-  it('keeps them beside the failures of another client', { tags: 'slow' }, async () => {
+  it('keeps them beside the failures of another client', { tags: 'landing' }, async () => {
     const original = await originalOf(file)
     const found = await listCauses(file, {}, EVENTS['the failures of another client'], original[0]?.start ?? 0)
     expectSame(

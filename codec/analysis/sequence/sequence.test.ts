@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { exampleFrame } from '../../edit/samples.ts'
 import { API, describeRows, encodeFrame, listApis } from '../../index.ts'
-import { someApis, someOf } from '../../testdata/runs.ts'
+import { isCommonApi, sweep } from '../../testdata/levels.ts'
 import { analyseCapture, incidentBytes } from '../../testdata/sequences.ts'
 import { pcapFile } from '../../testdata/traffic/files.ts'
 import { scripted, type Step, toPackets } from '../../testdata/traffic/scripted.ts'
@@ -231,7 +231,10 @@ describe('arrows', () => {
   })
 
   it('labels the oldest and newest version of every API, whole or truncated', async () => {
-    const apis = someApis(listApis().filter(({ apiKey }) => apiKey !== API.SaslHandshake))
+    const apis = sweep(
+      listApis().filter(({ apiKey }) => apiKey !== API.SaslHandshake),
+      { landing: isCommonApi },
+    )
     const connections = apis.flatMap((api) =>
       [api.versions.lo, api.versions.hi].map((version): Step[] => [
         ['client', exampleFrame(api, 'request', version)],
@@ -251,7 +254,7 @@ describe('arrows', () => {
   })
 })
 
-it.each(someOf(['duplicates', 'broker-killed', 'slow-link', 'topic-recreated', 'healthy-transactions']))(
+it.each(sweep(['duplicates', 'broker-killed', 'slow-link', 'topic-recreated', 'healthy-transactions']))(
   'never goes back in time in %s, and finds each arrow',
   async (name) => {
     const { draw } = await analyseCapture(incidentBytes(name))

@@ -39,7 +39,7 @@ it('shows the assignment that a step speaks of, with proofs from the group alone
 
 it.each(['dead-consumer', 'paused-partition'])(
   'marks no old change in %s, and goes forward in time',
-  { tags: 'slow' },
+  { tags: 'landing' },
   async (name) => {
     const { section, isInOrder } = await openFinding(name)
     expect(section('group', 'still a member').state).toMatchObject({ value: 'Stable', isChanged: false })
@@ -52,7 +52,7 @@ it.each(['dead-consumer', 'paused-partition'])(
   },
 )
 
-it('forgets an ISR with a broker that has left since', { tags: 'slow' }, async () => {
+it('forgets an ISR with a broker that has left since', { tags: 'landing' }, async () => {
   const { section, isInOrder } = await openFinding('broker-lost-on-broker-2')
   expect(section('strip', 'too few replicas')).toMatchObject({ name: 'deposits-0', isr: undefined })
   expect(section('strip', 'moved to').isr?.value.toSorted()).toEqual([1, 2])

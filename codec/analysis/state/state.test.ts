@@ -242,7 +242,7 @@ it('puts the subjects of the step first, and keeps the old value of what it has 
   })
 })
 
-it('links every value to a field that exists', { tags: 'slow', timeout: 60_000 }, () => {
+it('links every value to a field that exists', { tags: 'landing', timeout: 60_000 }, () => {
   const { list, notes } = analysis
   const paths = new Map<string, ValueSource>()
   const collect = (value: unknown): void => {

@@ -59,7 +59,7 @@ it.each([
   expect([best!.code, best!.doubt]).toEqual(['no-plus-one', doubt])
 })
 
-describe('in recorded frames', { tags: 'slow' }, () => {
+describe('in recorded frames', { tags: 'landing' }, () => {
   const frames = recordedFrames()
   const SEED = 20270101
 

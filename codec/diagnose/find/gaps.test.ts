@@ -7,7 +7,7 @@ import { diagnoseFound, encodeFrame, encodeRecords, findFrames, hexEncode, utf8E
 import type { FoundFrame } from '../../index.ts'
 import { anyOf, RECORDED, withInt32 } from '../../testdata/paste/recorded.ts'
 import { DUMPS, type Gap, ROW, shorten } from '../../testdata/paste/shortened-dumps.ts'
-import { runs } from '../../testdata/runs.ts'
+import { sweep } from '../../testdata/levels.ts'
 import { hasRequestHeader } from '../../input/proof/whole-frames.ts'
 import { startsValidRecords } from '../../records/valid-records.ts'
 import { maskSecrets } from '../../layout/secrets.ts'
@@ -100,12 +100,12 @@ describe.each(Object.entries(DUMPS))('a shortened dump of %s', (_, dump) => {
   }
 
   it.each([1, 3])('has each frame of %i exchanges up to its gap', async (count) => {
-    await fc.assert(fc.property(conversationOf(count), PLACE, anyOf(MARKERS), check), { numRuns: runs(48) })
+    await fc.assert(fc.property(conversationOf(count), PLACE, anyOf(MARKERS), check), { numRuns: sweep(48) })
   })
 
   it.each([1, 3])('has each of %i batches up to its gap', async (count) => {
     const batches = await Promise.all(Array.from({ length: count }, (_, i) => batchOf(i)))
-    await fc.assert(fc.property(fc.constant(batches), PLACE, anyOf(MARKERS), check), { numRuns: runs(48) })
+    await fc.assert(fc.property(fc.constant(batches), PLACE, anyOf(MARKERS), check), { numRuns: sweep(48) })
   })
 })
 

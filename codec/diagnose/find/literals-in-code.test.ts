@@ -4,7 +4,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { findFrames, type FoundFrame, hexDecode, hexEncode } from '../../index.ts'
 import { anyOf, RECORDED } from '../../testdata/paste/recorded.ts'
-import { runs } from '../../testdata/runs.ts'
+import { sweep } from '../../testdata/levels.ts'
 
 const framesIn = async (text: string): Promise<FoundFrame[]> => Array.fromAsync((await findFrames(text)).frames)
 const hexIn = async (text: string): Promise<string[]> => (await framesIn(text)).map(({ bytes }) => hexEncode(bytes))
@@ -46,7 +46,7 @@ describe('a list in a comment', () => {
       fc.property(FRAME, async (bytes) => {
         expect(await hexIn(write(bytes.join(', ')))).toEqual([hexEncode(bytes)])
       }),
-      { numRuns: runs(80) },
+      { numRuns: sweep(80) },
     )
   })
 
@@ -78,7 +78,7 @@ describe('wrapped base64', () => {
         const text = write(lines)
         expect(await hexIn(text)).toEqual([...(text.includes(HELLO) ? [HELLO] : []), hexEncode(bytes)])
       }),
-      { numRuns: runs(160) },
+      { numRuns: sweep(160) },
     )
   })
 })

@@ -145,7 +145,7 @@ describe('a Java client', () => {
 
   it.each([undefined, 20_000])(
     'shows a dead broker, in sections of %s characters',
-    { tags: 'slow' },
+    { tags: 'landing' },
     async (length) => {
       const list = await read(readLog('java-debug'), length)
       expect(ends(list)).toEqual([

@@ -33,7 +33,7 @@ describe('the first bytes', () => {
     ['Metadata', 12, 'size+header+body', 0],
   ] as const)(
     'of a %s v%i response as %s are a guess at that',
-    { tags: 'slow' },
+    { tags: 'landing' },
     async (name, version, format, skipped) => {
       const frames = await framesOf(firstBytes(example(name, 'response', version).subarray(skipped), 70))
       expect(frames).toMatchObject([{ spec: { format, side: 'response', apiKey: getApi(name)!.apiKey }, sure: false }])

@@ -112,7 +112,7 @@ describe('a key or value', () => {
     },
   )
 
-  it('does not take the place of any example frame', { tags: 'slow' }, async () => {
+  it('does not take the place of any example frame', { tags: 'landing' }, async () => {
     for (const api of listApis())
       for (const side of SIDES) {
         const [frame] = await framesOf(exampleFrame(api, side, api.versions.hi), { schemas, form: 'binary' })
@@ -193,7 +193,7 @@ it('prints the varint of a null compact array as it is written', () => {
 })
 
 describe('Kafka JSON', () => {
-  it('is recognised and encodes to the body that it was copied from', { tags: 'slow' }, async () => {
+  it('is recognised and encodes to the body that it was copied from', { tags: 'landing' }, async () => {
     for (const api of listApis())
       for (const side of SIDES) {
         const { apiKey, versions } = api

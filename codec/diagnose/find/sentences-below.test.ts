@@ -1,7 +1,7 @@
 /** A decimal number below bytes is a byte only if it is written as one. */
 import { describe, expect, it } from 'vitest'
 import { hexDecode, hexEncode, isInputProblem } from '../../index.ts'
-import { someOf } from '../../testdata/runs.ts'
+import { sweep } from '../../testdata/levels.ts'
 import { recogniseInput } from './find-frames.ts'
 
 function read(text: string): string {
@@ -39,9 +39,9 @@ const SENTENCES = [
   '36 bytes sent\n12 partitions\n10 retries',
 ]
 
-describe.each(Object.entries(NOTATIONS))('below bytes (%s)', { tags: 'slow' }, (_, write) => {
+describe.each(Object.entries(NOTATIONS))('below bytes (%s)', { tags: 'landing' }, (_, write) => {
   it.each(SENTENCES)('%j has none', (sentence) => {
-    for (const hex of someOf([TRUNCATED, SOUND, SOUND.slice(8), SOUND.slice(0, -10)])) {
+    for (const hex of sweep([TRUNCATED, SOUND, SOUND.slice(8), SOUND.slice(0, -10)])) {
       expect(read(`${write(hex)}\n${sentence}`)).toBe(hex)
       expect(read(`The handler gets:\n${write(hex)}\n\n${sentence}\n`.replaceAll('\n', '\r\n'))).toBe(hex)
     }
@@ -55,7 +55,7 @@ it.each(['35 (UNSUPPORTED_VERSION) is returned', '36 != 37', '36: too short'])(
   },
 )
 
-it.each([1, 3, 500])('reads %i frames that each have a count below', { tags: 'slow' }, (count) => {
+it.each([1, 3, 500])('reads %i frames that each have a count below', { tags: 'landing' }, (count) => {
   expect(read(`${spaced(TRUNCATED)}\n36 bytes written\n`.repeat(count))).toBe(TRUNCATED.repeat(count))
 })
 

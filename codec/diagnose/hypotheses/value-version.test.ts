@@ -8,7 +8,7 @@ import type { FrameValue } from '../../index.ts'
 import { encodeFrame, encodeMessage, encodeRecords, getMessage, hexEncode, sampleValue } from '../../index.ts'
 import { encodeBody } from '../../message/encode.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
-import { someOf } from '../../testdata/runs.ts'
+import { sweep } from '../../testdata/levels.ts'
 import { int16Bytes, int32Bytes } from './change-bytes.ts'
 import { diagnose } from '../diagnose.ts'
 import { formatExplanation, formatRootCause } from '../wording/format-diagnosis.ts'
@@ -45,7 +45,7 @@ const VERSIONED = listRecordTypes().filter(
   ({ kind, leading }) => kind !== 'storage' && ['version', 'frame', 'inBody'].includes(leading),
 )
 
-it.each(someOf(VERSIONED).map((type) => [type.name, type] as const))('%s alone gets its version back', (name, type) => {
+it.each(sweep(VERSIONED).map((type) => [type.name, type] as const))('%s alone gets its version back', (name, type) => {
   const format = type.leading === 'frame' ? 'metadata-record-value' : (`value:${name}` as const)
   const { hi } = getMessage(name).validVersions!
   for (const { version, mark } of marksOf(name)) {
@@ -110,7 +110,7 @@ describe('a value inside a frame', () => {
     ({ kind, name }) => kind === 'coordinator-value' || name.startsWith('ConsumerProtocol'),
   )
 
-  it.each(someOf(types).map((type) => [type.name, type] as const))('gets its version back: %s', async (name, type) => {
+  it.each(sweep(types).map((type) => [type.name, type] as const))('gets its version back: %s', async (name, type) => {
     for (const { version, mark } of marksOf(name)) {
       const right = await around(type, marked(type, version))
       const wrong = await around(type, marked(type, version, mark))

@@ -5,7 +5,7 @@ import { concat } from '../../bytes/byte-arrays.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import { encodeFrame } from '../../index.ts'
 import { anyOf, RECORDED, type RecordedFrame, withInt32 } from '../../testdata/paste/recorded.ts'
-import { runs } from '../../testdata/runs.ts'
+import { sweep } from '../../testdata/levels.ts'
 import { decodesCleanly } from '../severe-problems.ts'
 import type { Chunk } from '../split/split-chunks.ts'
 import { identifyFrames } from './identify.ts'
@@ -31,7 +31,7 @@ it('a response belongs to the only request that it fits, whatever is missing and
         answered.map((one) => ({ side: 'response', apiKey: one.apiKey, partner: all.indexOf(one) })),
       )
     }),
-    { numRuns: runs(400) },
+    { numRuns: sweep(400) },
   )
 })
 

@@ -14,7 +14,7 @@ import {
   smallestFrame,
   sourceLiteral,
 } from '../../index.ts'
-import { someApis } from '../../testdata/runs.ts'
+import { isCommonApi, sweep } from '../../testdata/levels.ts'
 
 async function find(name: string, hex: string): Promise<FoundFrame> {
   const { frames } = await findFrames(`var ${name} = []byte{${hex.replace(/../g, '0x$&, ')}}`)
@@ -57,9 +57,9 @@ it.each([
   expect((await find(name, hex)).isHinted).toBeUndefined()
 })
 
-it.each(someApis(listApis()))(
+it.each(sweep(listApis(), { landing: isCommonApi }))(
   'reads the frames and bodies of $name by the names that Copy gives them',
-  { tags: 'slow' },
+  { tags: 'landing' },
   async (api) => {
     const { apiKey, name, versions } = api
     for (const [version, makeFrame, language] of [

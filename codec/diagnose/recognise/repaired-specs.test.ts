@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { spliced, type Splice } from '../../bytes/byte-arrays.ts'
 import { exampleFrame, getApi, hexDecode, hexEncode } from '../../index.ts'
 import { exampleFrames, generateTrials, isIdentified, recordedFrames } from '../../testdata/diagnosis-trials.ts'
-import { runs } from '../../testdata/runs.ts'
+import { sweep } from '../../testdata/levels.ts'
 import { int32Bytes } from '../hypotheses/change-bytes.ts'
 import { diagnose } from '../diagnose.ts'
 
@@ -42,7 +42,7 @@ it('a Produce that no fix mends stays a guess', () => {
 
 it('a broken Fetch response, whose correlation id reads as a version of Produce, is never a certain request', () => {
   const frames = exampleFrames().filter(({ known }) => known.side === 'response' && known.apiKey === 1)
-  const wrong = [...generateTrials(frames, 1, runs(40), SEED)].filter((trial) => {
+  const wrong = [...generateTrials(frames, 1, sweep(40), SEED)].filter((trial) => {
     const diagnosis = diagnose(trial.broken)
     return diagnosis.sure && !isIdentified(trial, diagnosis)
   })

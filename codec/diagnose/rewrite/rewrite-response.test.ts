@@ -19,7 +19,7 @@ import {
   VERSION_PAIRS,
   without,
 } from '../../testdata/example-messages.ts'
-import { someOf } from '../../testdata/runs.ts'
+import { sweep } from '../../testdata/levels.ts'
 import { diagnose } from '../diagnose.ts'
 import { formatExplanation } from '../wording/format-diagnosis.ts'
 import { rewriteResponse } from './rewrite-response.ts'
@@ -67,14 +67,18 @@ const NEIGHBOURS = listApis().flatMap((api) =>
     .map((version) => ({ api, older: version - 1, newer: version })),
 )
 
-it.each([1, 3])('keeps every value, makes none up and breaks no rule, with %i elements', { tags: 'slow' }, (count) => {
-  const upwards = NEIGHBOURS.filter(({ api, older, newer }) => checkRewrite(api, older, newer, count))
-  const downwards = NEIGHBOURS.filter(({ api, older, newer }) => checkRewrite(api, newer, older, count))
-  expect(upwards.length / NEIGHBOURS.length).toBeGreaterThan(0.85)
-  expect(downwards.length / NEIGHBOURS.length).toBeGreaterThan(0.6)
-  const distant = VERSION_PAIRS.filter(({ from, to }) => Math.abs(from - to) > 1)
-  for (const { api, from, to } of someOf(distant)) checkRewrite(api, from, to, count)
-})
+it.each([1, 3])(
+  'keeps every value, makes none up and breaks no rule, with %i elements',
+  { tags: 'landing' },
+  (count) => {
+    const upwards = NEIGHBOURS.filter(({ api, older, newer }) => checkRewrite(api, older, newer, count))
+    const downwards = NEIGHBOURS.filter(({ api, older, newer }) => checkRewrite(api, newer, older, count))
+    expect(upwards.length / NEIGHBOURS.length).toBeGreaterThan(0.85)
+    expect(downwards.length / NEIGHBOURS.length).toBeGreaterThan(0.6)
+    const distant = VERSION_PAIRS.filter(({ from, to }) => Math.abs(from - to) > 1)
+    for (const { api, from, to } of sweep(distant)) checkRewrite(api, from, to, count)
+  },
+)
 
 function explain(
   name: string,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { exampleFrame, findFrames, getApi, hexEncode, listApis, stableVersion } from '../../index.ts'
-import { someApis, someOf } from '../../testdata/runs.ts'
+import { isCommonApi, sweep } from '../../testdata/levels.ts'
 
 async function find(...lines: string[]) {
   return Array.fromAsync((await findFrames(lines.join('\n'))).frames)
@@ -15,9 +15,9 @@ const examplesOf = (name: string) =>
     hexEncode(exampleFrame(getApi(name)!, side, stableVersion(getApi(name)!))),
   ) as [string, string]
 
-const NAMES = someApis(listApis()).map(({ name }) => name)
+const NAMES = sweep(listApis(), { landing: isCommonApi }).map(({ name }) => name)
 
-it.each(NAMES)('lets no %s with a wrong size swallow the next line', { tags: 'slow' }, async (name) => {
+it.each(NAMES)('lets no %s with a wrong size swallow the next line', { tags: 'landing' }, async (name) => {
   const [request, response] = examplesOf(name)
   for (const by of [4, -1, 1, 1000])
     for (const lines of [
@@ -33,7 +33,7 @@ it.each(NAMES)('lets no %s with a wrong size swallow the next line', { tags: 'sl
   }
 })
 
-it.each(NAMES)('does not divide one %s that has a wrong size and several lines', { tags: 'slow' }, async (name) => {
+it.each(NAMES)('does not divide one %s that has a wrong size and several lines', { tags: 'landing' }, async (name) => {
   for (const frame of examplesOf(name).map((hex) => resized(hex, 4)))
     for (const text of [wrapped(frame), frame.replace(/../g, '$&\n')]) expect(await split(text)).toEqual([frame])
 })
@@ -45,9 +45,9 @@ const FAULTS: readonly ((hex: string) => string)[] = [
   (hex) => hex.slice(0, 8).match(/../g)!.reverse().join('') + hex.slice(8),
 ]
 
-it.each(someOf(['Metadata', 'Heartbeat', 'Produce']))(
+it.each(sweep(['Metadata', 'Heartbeat', 'Produce']))(
   'keeps a broken %s request and its broken response apart',
-  { tags: 'slow' },
+  { tags: 'landing' },
   async (name) => {
     const [request, response] = examplesOf(name)
     for (const first of FAULTS)

@@ -9,7 +9,7 @@ import { uvarintBytes } from '../../bytes/varint.ts'
 import type { Side } from '../../index.ts'
 import { encodeFrame, getMessage, hexEncode, listApis, sampleValue } from '../../index.ts'
 import { decodePlain } from '../../frame/decode.ts'
-import { runs } from '../../testdata/runs.ts'
+import { sweep } from '../../testdata/levels.ts'
 import { int16Bytes, int32Bytes } from '../hypotheses/change-bytes.ts'
 import { diagnose } from '../diagnose.ts'
 import { decodesCleanly } from '../severe-problems.ts'
@@ -17,7 +17,7 @@ import type { Site } from '../../testdata/sites.ts'
 import { sitesOf } from '../../testdata/sites.ts'
 
 /** Inputs of each kind. `INPUTS=1000 npx vitest run --project unit codec/diagnose/tests/figures --testTimeout 600000` tries more. */
-const INPUTS = Number(process.env.INPUTS ?? runs(32))
+const INPUTS = Number(process.env.INPUTS ?? sweep(32))
 
 interface Sample {
   readonly side: Side
@@ -137,7 +137,7 @@ afterAll(() => {
 describe('without context', () => {
   it.each(KINDS.map((kind) => [kind.name, kind] as const))(
     '%s are hardly ever wrong and certain',
-    { tags: 'slow' },
+    { tags: 'landing' },
     (name, kind) => {
       const wrong: string[] = []
       const counts = { right: 0, guess: 0, certain: 0 }

@@ -11,7 +11,7 @@ import {
 } from '../../index.ts'
 import { recordedFrames } from '../../testdata/diagnosis-trials.ts'
 import { bytesOf, framed } from '../../testdata/fixtures.ts'
-import { runs } from '../../testdata/runs.ts'
+import { sweep } from '../../testdata/levels.ts'
 import { generateSlips, judgeFirstFix, MAX_WRONG_FIXES, SLIPS } from '../../testdata/slip-trials.ts'
 import { specOfPrinted } from '../find/printed-frames.ts'
 
@@ -24,8 +24,8 @@ const metadata = (count: string, length: string, id = NO_ID) =>
 
 describe('slips in recorded frames', () => {
   const frames = recordedFrames()
-  it.each(SLIPS)('$name is undone by the first fix in $goal of 100', { tags: 'slow' }, ({ slip, goal }) => {
-    const trials = [...generateSlips(frames, slip, Math.max(60, runs(300)), 20260103)]
+  it.each(SLIPS)('$name is undone by the first fix in $goal of 100', { tags: 'landing' }, ({ slip, goal }) => {
+    const trials = [...generateSlips(frames, slip, Math.max(60, sweep(300)), 20260103)]
     const results = trials.map((trial) => judgeFirstFix(trial, diagnose(trial.broken, trial.known)))
     const share = (result: string) => (100 * results.filter((one) => one === result).length) / results.length
     expect(share('right')).toBeGreaterThanOrEqual(goal)

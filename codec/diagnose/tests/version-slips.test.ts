@@ -139,7 +139,7 @@ describe('a count that is one too high', () => {
   })
 })
 
-describe('in recorded frames', { tags: 'slow' }, () => {
+describe('in recorded frames', { tags: 'landing' }, () => {
   const frames = recordedFrames()
   const [TRIALS, SEED] = [200, 20270101]
 

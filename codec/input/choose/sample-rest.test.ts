@@ -8,7 +8,7 @@ const IDS = 'order 100000 at 10:00:00 topicId=AAAAAAAAAAAAAAAAAAAAAA trace=00000
   300,
 )
 
-it.each(Object.keys(WRITERS))('finds a request in %s after many ids with zeros', { tags: 'slow' }, (form) => {
+it.each(Object.keys(WRITERS))('finds a request in %s after many ids with zeros', { tags: 'landing' }, (form) => {
   expect(samplesHaveBytes(`${IDS}we got:\n${WRITERS[form]!(REQUEST)}\nthat is all`)).toBe(true)
 })
 

@@ -1,7 +1,7 @@
 /** Dumps with marks or labels directly around them: the first and the last row keep all their bytes. */
 import { describe, expect, it } from 'vitest'
 import { hexEncode } from '../../bytes/hex.ts'
-import { someOf } from '../../testdata/runs.ts'
+import { sweep } from '../../testdata/levels.ts'
 import { isInputProblem, parseInput } from '../parse-input.ts'
 
 const hex = (byte: number): string => byte.toString(16).padStart(2, '0')
@@ -52,7 +52,7 @@ const read = (text: string): string => {
 describe('a dump with marks around it', () => {
   it.each(Object.entries(ROWS))('has all its bytes: %s', (name, write) => {
     const size = name.startsWith('gdb') ? 8 : 16
-    for (const length of someOf(Array.from({ length: 31 }, (_, i) => 17 + i))) {
+    for (const length of sweep(Array.from({ length: 31 }, (_, i) => 17 + i))) {
       const bytes = frame(length)
       const rows = Array.from({ length: Math.ceil(length / size) }, (_, i) =>
         write(i * size, bytes.subarray(i * size, (i + 1) * size)),

@@ -24,7 +24,7 @@ describe('the bytes of a text stay the same', () => {
     ['in a code block of Markdown', (text) => `\`\`\`\n${text}\n\`\`\``],
     ['in a quoted code block that names its language', (text) => `~~~text\n${text}\n~~~`.replace(/^/gm, '> ')],
     ['between sentences', (text) => `Here is what the broker sent to us:\n\n${text}\n\nDoes anybody know why?`],
-  ])('%s', { tags: 'slow' }, (_, change) => {
+  ])('%s', { tags: 'landing' }, (_, change) => {
     const changed = samples.filter(({ text, frames }) => bytesIn(change(text)) !== frames.join(''))
     expect(changed.map(({ name }) => name)).toEqual([])
   })
@@ -35,7 +35,7 @@ describe('the bytes of a text stay the same', () => {
   it.each<[string, (text: string) => string]>([
     ['indented by a tab', (text) => text.replace(/^/gm, '\t')],
     ['with the no-break spaces of a web page', (text) => text.replaceAll(' ', '\u00a0')],
-  ])('%s', { tags: 'slow' }, (_, change) => {
+  ])('%s', { tags: 'landing' }, (_, change) => {
     const changed = unindented.filter(({ text, frames }) => bytesIn(change(text)) !== frames.join(''))
     expect(changed.map(({ name }) => name)).toEqual([])
   })

@@ -20,7 +20,7 @@ const listTags = (count: number): string =>
     Array.from({ length: count }, (_, n) => ({ n, etag: createHash('sha256').update(String(n)).digest('base64') })),
   )
 
-it('searches a line with strays once, and takes none behind a secret', { tags: 'slow' }, () => {
+it('searches a line with strays once, and takes none behind a secret', { tags: 'landing' }, () => {
   const text = `${FRAMES}tags ${listTags(500)}\npassword=made-up ${listTags(3)}\n`
   const search = vi.spyOn(String.prototype, 'matchAll')
   const { strays = [] } = recogniseInput(text, undefined)

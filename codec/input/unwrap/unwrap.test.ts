@@ -98,7 +98,7 @@ it('keeps the time of each line, and the position of each character', () => {
   expect(original(unwrapped.indexOf('two'))).toBe(text.indexOf('two'))
 })
 
-it('reads a frame of 250,000 bytes from the message of a JSON log', { tags: 'slow' }, () => {
+it('reads a frame of 250,000 bytes from the message of a JSON log', { tags: 'landing' }, () => {
   const escapes = `\\x00\\x03\\xd0\\x8c${'\\x00\\x9f'.repeat(124_998)}`
   const input = parseInput(JSON.stringify({ level: 'debug', msg: `sent b'${escapes}'` }))
   expect(isInputProblem(input) || input.chunks.map(({ bytes }) => bytes.length)).toEqual([250_000])

@@ -126,7 +126,7 @@ describe.each([1, 2, 3, 4])('in another partition than 0, a batch of the codec %
   })
 })
 
-it('masks only the value of a record behind a megabyte of others', { tags: 'slow' }, async () => {
+it('masks only the value of a record behind a megabyte of others', { tags: 'landing' }, async () => {
   const { frames } = await plantRecord('Produce', connector, 0, 40_000)
   const layout = decodeFrame(frames[0]!)
   expect(findSecrets(layout).map(({ start, end }) => end - start)).toEqual([connector.value.length])

@@ -9,7 +9,7 @@ import {
   markdownTable,
   type Side,
 } from '../../index.ts'
-import { someApis } from '../../testdata/runs.ts'
+import { isCommonApi, sweep } from '../../testdata/levels.ts'
 
 const example = (name: string, side: Side, version: number) => {
   const api = getApi(name)!
@@ -29,7 +29,7 @@ it('has only the fields of a range, and of them only the bytes in it', () => {
 })
 
 it('a Markdown table has all bytes in order, and five cells in each row, whatever the values are', () => {
-  for (const api of someApis(listApis()))
+  for (const api of sweep(listApis(), { landing: isCommonApi }))
     for (const side of ['request', 'response'] as const) {
       const layout = example(api.name, side, api.versions.hi)
       const [head, line, ...rows] = [...markdownTable(layout, { showSecrets: true })]

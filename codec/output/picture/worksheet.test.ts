@@ -1,4 +1,3 @@
-// @module-tag slow
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
@@ -15,7 +14,7 @@ import { exampleFrames, recordedFrames, type SoundFrame } from '../../testdata/d
 import { example, layOut } from '../../testdata/example-messages.ts'
 import { listPictureFaults, listTexts } from '../../testdata/picture-faults.ts'
 import { findLeak, MESSAGE_KINDS, withRecords } from '../../testdata/planted-secrets.ts'
-import { lawRuns } from '../../testdata/runs.ts'
+import { sweep } from '../../testdata/levels.ts'
 import { framePicture, PICTURE_LOOKS, type PictureOptions } from './frame-picture.ts'
 import { type Blank, BLANKS, type Picture } from './shapes.ts'
 import { shownParts } from './shown-parts.ts'
@@ -71,9 +70,9 @@ const draw = (sheet: Sheet, blank: readonly Blank[]): Picture => framePicture(sh
 const fieldsOf = ({ layout, part }: Sheet) =>
   shownParts(layout, part ?? { start: 0, end: layout.bytes.length }, false).filter(({ isSummary }) => !isSummary)
 const law = (check: (sheet: Sheet, blank: Blank[]) => void) =>
-  fc.assert(fc.property(anySheet, anyBlanks, check), { numRuns: lawRuns(1600) })
+  fc.assert(fc.property(anySheet, anyBlanks, check), { numRuns: sweep(1600, { quick: 25 }) })
 
-describe('a worksheet of any frame', { tags: 'law' }, () => {
+describe('a worksheet of any frame', () => {
   it('has no name that is blank, outside the strings that the frame holds', () =>
     law((sheet, blank) => {
       const picture = draw(sheet, [...blank, 'names'])
@@ -126,7 +125,7 @@ describe('a worksheet of any frame', { tags: 'law' }, () => {
     }))
 })
 
-describe.each(PICTURE_LOOKS)('a worksheet of %s', (look) => {
+describe.each(PICTURE_LOOKS)('a worksheet of %s', { tags: 'landing' }, (look) => {
   const svgOf = (layout: Layout, blank: readonly Blank[]): string =>
     pictureToSvg(framePicture(layout, { look, blank, brackets: true, legend: true }))
 
@@ -172,7 +171,7 @@ describe.each(PICTURE_LOOKS)('a worksheet of %s', (look) => {
   })
 })
 
-it('gives a checksum and binary data in decimal if their bytes are blank', async () => {
+it('gives a checksum and binary data in decimal if their bytes are blank', { tags: 'landing' }, async () => {
   const layout = decodeAs(await encodeRecords([{ records: records(1) }]), { format: 'recordset' })
   const texts = listTexts(framePicture(layout, { blank: ['bytes'] }))
   expect(texts).toContain('[254, 0]')
@@ -181,7 +180,7 @@ it('gives a checksum and binary data in decimal if their bytes are blank', async
   )
 })
 
-it.each(PICTURE_LOOKS)('has the instruction above the %s', (look) => {
+it.each(PICTURE_LOOKS)('has the instruction above the %s', { tags: 'landing' }, (look) => {
   const layout = decodeAs(WITH_RECORDS[0]!.bytes, { format: 'size+header+body', ...PRODUCE })
   const { shapes } = framePicture(layout, { look, brackets: true, transparent: true, blank: ['names', 'values'] })
   const top = shapes.toSorted((a, b) => a.y - b.y)[0]!

@@ -77,7 +77,7 @@ it.each(['{"version":2}', '{"version":1,"gaps":[{"scope":"all"}]}', '7'])(
 
 it.skipIf(spawnSync('tshark', ['-v']).status !== 0)(
   'gives tshark comments, and only sound packets',
-  { tags: 'slow' },
+  { tags: 'landing' },
   async () => {
     const folder = mkdtempSync(join(tmpdir(), 'wirescope-part-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))

@@ -1,7 +1,7 @@
 /**
  * Does a response match its request? There are four rules: pairing (here), mirror, reference and offsets (a file each).
  * They name fields, so they hold for every API that has these fields. To add a case, list it under a field's name in
- * its rule's table, and test it in check-response.test.ts. analysis/findings/rules/responses.test.ts shows whether Kafka keeps it.
+ * its rule's table, and test it in check-response.landing.test.ts. analysis/findings/rules/responses.landing.test.ts shows whether Kafka keeps it.
  */
 import { hexDigits } from '../../bytes/hex.ts'
 import type { Range } from '../../bytes/range.ts'

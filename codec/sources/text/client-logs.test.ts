@@ -29,7 +29,7 @@ const namesOf = (frames: readonly FoundFrame[]): string[] =>
 
 const hexOf = (frames: readonly FoundFrame[]): string[] => frames.map(({ bytes }) => hexEncode(bytes))
 
-describe.each(['kafka-python-2-run', 'kafka-python-3-run'])('the log of %s', { tags: 'slow' }, (name) => {
+describe.each(['kafka-python-2-run', 'kafka-python-3-run'])('the log of %s', { tags: 'landing' }, (name) => {
   it('has the exchanges that the tap saw', async () => {
     expect(namesOf(await read(load(`${name}.log`)))).toEqual(namesOf(await read(load(`${name}.wire.jsonl`))))
   })

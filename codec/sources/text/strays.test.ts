@@ -28,7 +28,7 @@ async function scan(lines: readonly string[], length: number, options: FindOptio
   return { found, longest, skippedLines }
 }
 
-describe.each(Object.entries(STRAYS))('%s in a long log', { tags: 'slow' }, (_, stray) => {
+describe.each(Object.entries(STRAYS))('%s in a long log', { tags: 'landing' }, (_, stray) => {
   const WHERE = { once: (i: number) => i === 50, 'in every hundredth line': (i: number) => i % 100 === 50 }
   const OTHERS: Record<string, (i: number) => string | false> = {
     'no frame': () => false,
@@ -53,7 +53,7 @@ describe.each(Object.entries(STRAYS))('%s in a long log', { tags: 'slow' }, (_, 
   })
 })
 
-describe('a long log', { tags: 'slow' }, () => {
+describe('a long log', { tags: 'landing' }, () => {
   const valueOf = (i: number): Buffer => Buffer.concat([Buffer.of(0x0a), noise(i, 199)])
 
   it.each<[string, string, number, FindOptions]>([

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { File as NodeFile } from 'node:buffer'
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'

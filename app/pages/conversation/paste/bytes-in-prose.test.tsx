@@ -1,5 +1,4 @@
 /** The verdict on pasted texts whose words could be taken for bytes, or say what the bytes are. */
-// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { fireEvent, screen, waitFor } from '@testing-library/react'
 import { expect, it } from 'vitest'

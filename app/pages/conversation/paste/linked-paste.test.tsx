@@ -11,7 +11,7 @@ import {
   type Side,
   SIDES,
 } from '../../../../codec/index.ts'
-import { someApis } from '../../../../codec/testdata/runs.ts'
+import { isCommonApi, sweep } from '../../../../codec/testdata/levels.ts'
 import { createByteDocument } from '../../../document/create-document.ts'
 import type { DocumentSource } from '../../../document/source.ts'
 import { Paste } from '../../../features/paste/paste.ts'
@@ -33,16 +33,19 @@ async function open(href: string) {
 const stateOf = (bytes: Uint8Array, side: Side, apiKey: number, version: number) =>
   createByteDocument({ id: side, bytes, spec: { format: 'size+header+body', side, apiKey, version } }).store.getState()
 
-it.each(someApis(listApis()))('opens $name as it was shared: alone, as a pair, and truncated', async (api) => {
-  for (const truncated of [undefined, ...SIDES]) {
-    const { hi } = api.versions
-    const pair = SIDES.map((side) =>
-      stateOf(exampleFrame(api, side, hi).slice(0, side === truncated ? -3 : undefined), side, api.apiKey, hi),
-    )
-    for (const frames of [pair, pair.slice(1)])
-      expect(await open(pasteHref(frames, {}, true))).toEqual(frames.map(summarise))
-  }
-})
+it.each(sweep(listApis(), { landing: isCommonApi }))(
+  'opens $name as it was shared: alone, as a pair, and truncated',
+  async (api) => {
+    for (const truncated of [undefined, ...SIDES]) {
+      const { hi } = api.versions
+      const pair = SIDES.map((side) =>
+        stateOf(exampleFrame(api, side, hi).slice(0, side === truncated ? -3 : undefined), side, api.apiKey, hi),
+      )
+      for (const frames of [pair, pair.slice(1)])
+        expect(await open(pasteHref(frames, {}, true))).toEqual(frames.map(summarise))
+    }
+  },
+)
 
 it.each([1000, 1001, 1002])('keeps a long pair apart, also in an old link: %i bytes', async (length) => {
   const header = { correlationId: 7, clientId: '?'.repeat(length) }

@@ -170,7 +170,7 @@ it.each([
   await expectText('main', note)
 })
 
-it('says that a long log has strays, and keeps a secret of its values masked', { tags: 'slow' }, async () => {
+it('says that a long log has strays, and keeps a secret of its values masked', async () => {
   const value = (i: number) => i % 20_000 === 7 && `got b'{"id": ${i}, "password": "made-up-77"}'`
   await paste(...logOf(36_000, (i) => value(i) || (i % 12_000 === 50 && STRAYS['a token']!(i))))
   await expectText('#paste-found', 'strays in 3 lines, first in line 51.')

@@ -213,14 +213,14 @@ describe.each(FIGURES)('the figure $id', (figure) => {
     )
   })
 
-  it('starts with at most 20 cells, and each other preset changes one', { tags: 'slow' }, async () => {
+  it('starts with at most 20 cells, and each other preset changes one', { tags: 'landing' }, async () => {
     const [start, ...others] = await readPresets(figure)
     expect(start!.flatMap(({ cells }) => cells).length).toBeLessThanOrEqual(20)
     expect(start!.flatMap(({ changed }) => changed)).toEqual([])
     for (const rows of others) expect(rows.flatMap(({ changed }) => changed)).not.toEqual([])
   })
 
-  it('has well-formed frames, unless it reads them in another way', { tags: 'slow' }, async () => {
+  it('has well-formed frames, unless it reads them in another way', { tags: 'landing' }, async () => {
     const rows = (await readPresets(figure)).filter((_, i) => !figure.presets[i]!.readAs).flat()
     expect(rows.flatMap(({ state }) => state.layout.problems.filter(({ severity }) => isBroken(severity)))).toEqual([])
   })

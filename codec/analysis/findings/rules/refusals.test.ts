@@ -49,7 +49,7 @@ const UNPROVEN: [string, Script][] = [
   ['has served 500', { ids: times(500).map((i) => `tx-${i}`) }],
 ]
 
-it.each(UNPROVEN)('claims no lack of replicas if the coordinator is gone, and %s', { tags: 'slow' }, (_, script) => {
+it.each(UNPROVEN)('claims no lack of replicas if the coordinator is gone, and %s', { tags: 'landing' }, (_, script) => {
   const findings = play(script)
   expect(findings).toMatchObject([{ code: 'broker-down', severity: 'warning' }])
   expect(findings[0]!.message).toMatch(

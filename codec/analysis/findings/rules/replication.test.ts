@@ -13,7 +13,7 @@ describe.each([1, 3, 500])('after the late writes of %i clients', (count) => {
     ['their leader', [1], [2], false],
     ['its follower', [1], [1], true],
     ['one of their two leaders', [1, 2], [2], true],
-  ])('%s leaves the ISR', { tags: 'slow' }, (_, leaders, isr, isFollowerBlamed) => {
+  ])('%s leaves the ISR', { tags: 'landing' }, (_, leaders, isr, isFollowerBlamed) => {
     const scene = new Scene()
     const observer = scene.connect('observer', 2)
     observer.call(0, 'Metadata v9', ALL_TOPICS, withIsr([1, 2]))

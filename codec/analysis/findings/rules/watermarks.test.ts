@@ -88,7 +88,7 @@ describe('a high watermark that stands', () => {
   }
 
   it.each([1, 3])('is one warning for %i topics and their clients', expectOne)
-  it('is one warning for 500', { tags: 'slow' }, () => expectOne(500))
+  it('is one warning for 500', { tags: 'landing' }, () => expectOne(500))
 
   it('is another finding ten minutes later', () => {
     const scene = play()
