@@ -23,7 +23,7 @@ for (const [count, replicationFactor, remedy, fields] of [
   [3, 1, 'Set it to -1, and likewise 5 more fields.', ' to 6 fields'],
   [500, 1, 'Set it to -1, and likewise 999 more fields.', ' to 1000 fields'],
 ] as const)
-  it(`one fix and one undo step: ${remedy}`, { tags: count > 3 ? 'slow' : [] }, async () => {
+  it(`one fix and one undo step: ${remedy}`, { tags: count > 3 ? 'landing' : [] }, async () => {
     const bytes = createTopics(count, { numPartitions: 1, replicationFactor })
     const document = createByteDocument({ id: 'request', bytes, spec: { format: 'size+header+body', ...MESSAGE } })
     const { fix, fault } = judge(document.store.getState(), { diagnosis: null })
