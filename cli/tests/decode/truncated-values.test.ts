@@ -159,3 +159,17 @@ describe('a dump that just ends', () => {
     expect(await decodeStart(-4)).toMatch(/on the wire, at least \d+ uncompressed/)
   })
 })
+
+describe('a Produce request that ends early', () => {
+  it('is not surely something else after 16 bytes, which could be two offsets', async () => {
+    expect((await runWith(['decode'], '000000f5 0000 0003 00000000 000a 7361')).out).toMatch(/^Could be /)
+  })
+
+  it('has no null Records if it ends before their length', async () => {
+    const header = '00000087 0000 0007 00000011 000d 6b61666b616a732d61646d696e'
+    const body = '0008 74782d6b6a732d31 ffff 00007530 00000001 0002 6131 00000001 00000002'
+    const { out } = await runWith(['decode'], `${header} ${body}`)
+    expect(out).toContain('Index int32 = 2')
+    expect(out).not.toMatch(/Records.* = null/)
+  })
+})

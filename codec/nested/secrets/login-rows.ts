@@ -96,17 +96,19 @@ function startsRequest(bytes: Uint8Array, at: number, apiKey: number): boolean {
   return (a === 0 && b === apiKey && c === 0 && d <= MAX_VERSION) || (a === apiKey && b === 0 && c + d <= MAX_VERSION)
 }
 
+/** Follows the sizes of frames while they have `minSize`, and gives the offset of the first header that `isWanted` accepts. */
+function findHeader(bytes: Uint8Array, minSize: number, isWanted: (header: number) => boolean): number | undefined {
+  for (let at = 0; at + 8 <= bytes.length; at += 4 + int32At(bytes, at)) {
+    if (isWanted(at + 4)) return at + 4
+    if (int32At(bytes, at) < minSize) break
+  }
+  return undefined
+}
+
 /** Whether a handshake or a login is among several frames. */
 function containsLogin(bytes: Uint8Array): boolean {
-  if (startsRequest(bytes, 0, HANDSHAKE)) return true
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-  for (let at = 0; at + 8 <= bytes.length;) {
-    const size = view.getInt32(at)
-    if (size < 0) return false
-    if (startsRequest(bytes, at + 4, AUTHENTICATE) || startsRequest(bytes, at + 4, HANDSHAKE)) return true
-    at += 4 + size
-  }
-  return false
+  const isLogin = (at: number): boolean => startsRequest(bytes, at, AUTHENTICATE) || startsRequest(bytes, at, HANDSHAKE)
+  return startsRequest(bytes, 0, HANDSHAKE) || findHeader(bytes, 0, isLogin) !== undefined
 }
 
 /** A request header with a null client id, without the size. */
@@ -116,9 +118,6 @@ const MIN_REQUEST_SIZE = 10
 function hasLaterToken(tape: Tape): boolean {
   const { bytes } = tape
   if (tape.length > 1 && tape.shape(1).region === 'frame') return false
-  for (let at = 0; at + 4 <= bytes.length && int32At(bytes, at) >= MIN_REQUEST_SIZE;) {
-    at += 4 + int32At(bytes, at)
-    if (startsRequest(bytes, at + 4, AUTHENTICATE)) return startsWithClientId(bytes.subarray(at + 4 + CLIENT_ID_OFFSET))
-  }
-  return false
+  const header = findHeader(bytes, MIN_REQUEST_SIZE, (at) => startsRequest(bytes, at, AUTHENTICATE))
+  return header !== undefined && startsWithClientId(bytes.subarray(header + CLIENT_ID_OFFSET))
 }
