@@ -31,14 +31,11 @@ interface Viewport {
   readonly height: number
 }
 
+const LAPTOP: Viewport = { width: 1440, height: 900 }
+
 /** Opens a URL relative to the site's root, such as `api/Produce/?values=example`. A second call is a new visit. */
-export async function renderApp(url: string, viewport: Viewport = { width: 1440, height: 900 }): Promise<UserEvent> {
-  cleanup()
-  onTestFinished(reset)
-  ;(window as unknown as HappyWindow).happyDOM.setViewport(viewport)
-  document.head.innerHTML = `<base href="${absoluteUrl('./')}">`
-  resetHistoryWrites()
-  history.pushState(null, '', absoluteUrl(pinVersion(url)))
+export async function renderApp(url: string, viewport = LAPTOP): Promise<UserEvent> {
+  goTo(url, viewport)
   const { route } = beginVisits()
   await Promise.all([
     PAGES[route.page].preload?.(),
@@ -48,6 +45,16 @@ export async function renderApp(url: string, viewport: Viewport = { width: 1440,
   if (route.page === 'paste') await Promise.all(DECODER_PARTS.map((part) => part.preload()))
   await act(() => Promise.resolve(render(<App />)))
   return userEvent.setup()
+}
+
+/** Leaves the page for a URL, and renders nothing. The end of the test resets the stores. */
+export function goTo(url: string, viewport = LAPTOP): void {
+  cleanup()
+  onTestFinished(reset)
+  ;(window as unknown as HappyWindow).happyDOM.setViewport(viewport)
+  document.head.innerHTML = `<base href="${absoluteUrl('./')}">`
+  resetHistoryWrites()
+  history.pushState(null, '', absoluteUrl(pinVersion(url)))
 }
 
 function reset(): void {
@@ -63,6 +70,12 @@ function reset(): void {
   pictureStore.setState(pictureStore.getInitialState(), true)
   messageStore.setState(messageStore.getInitialState(), true)
   activate(new Paste())
+}
+
+/** A grid takes keys and draws marks once it has a size. Call it before `renderApp`; it lasts until the end of the test. */
+export function giveGridsSize(): void {
+  const measure = vi.spyOn(Element.prototype, 'getBoundingClientRect').mockReturnValue(new DOMRect(0, 0, 360, 36))
+  onTestFinished(() => measure.mockRestore())
 }
 
 /** The exchange of the editor. */
@@ -135,6 +148,10 @@ export async function fillIn(user: UserEvent, input: HTMLElement, text: string):
 export const expectValue = (side: Side, path: string, value: string): Promise<void> =>
   waitFor(() => expect(row(side, path).getAttribute('aria-label')).toContain(value))
 
+/** Waits until the text of an element contains a string, or matches a pattern. */
+export const expectText = (element: () => HTMLElement, text: string | RegExp): Promise<void> =>
+  waitFor(() => expect(textOf(element())).toMatch(text))
+
 /** Opens a folded row by its arrow, which leaves the selection alone. */
 export async function unfold(user: UserEvent, side: Side, path: string): Promise<void> {
   expect(row(side, path).getAttribute('aria-expanded')).toBe('false')
@@ -147,19 +164,27 @@ export async function rowMenu(user: UserEvent, side: Side, path: string, ...item
   await pick(user, ...items)
 }
 
+/** Picks from the pane's "…" menu. */
+export const more = async (user: UserEvent, ...items: string[]): Promise<void> =>
+  choose(user, await screen.findByLabelText('More actions'), ...items)
+
 export const valuesMenu = (): HTMLElement => screen.getByRole('button', { name: /^Values/ })
+
+export const showTab = (user: UserEvent, name: 'Request' | 'Response' | 'Both'): Promise<void> =>
+  user.click(within(find('[role="tablist"]')).getByRole('tab', { name: new RegExp(`^${name}`) }))
 
 /** Fills a side with the example. */
 export async function fill(user: UserEvent, side: Side): Promise<void> {
-  await user.click(screen.getByRole('tab', { name: side === 'request' ? /^Request/ : /^Response/ }))
+  await showTab(user, side === 'request' ? 'Request' : 'Response')
   await choose(user, valuesMenu(), 'Fill only this side', 'Example')
 }
 
 /** Picks a version from the stepper's menu. */
 export async function chooseVersion(user: UserEvent, version: number): Promise<void> {
-  await user.click(screen.getByRole('button', { name: /^Version: / }))
-  await user.click(await screen.findByRole('menuitemradio', { name: new RegExp(`^v${version}\\b`) }))
-  await screen.findByRole('button', { name: `Version: v${version}` })
+  await user.click(find('button[aria-label^="Version: "]'))
+  const menu = await waitFor(() => find('[role="menu"]'))
+  await user.click(within(menu).getByRole('menuitemradio', { name: new RegExp(`^v${version}\\b`) }))
+  await waitFor(() => find(`button[aria-label="Version: v${version}"]`))
 }
 
 /** With single spaces, as a browser shows it. */

@@ -49,27 +49,6 @@ for (const item of ['Find in the frame', 'Go to offset'])
     await expectHex(page, 'request', before)
   })
 
-test('Ctrl+G steps through the matches of Find', async ({ page }) => {
-  await selectGroupId(page)
-  await more(page, 'Find in the frame')
-  await page.keyboard.insertText('shop')
-  await expect(page.locator('.find-result')).toContainText('2 of')
-  await page.keyboard.press('ControlOrMeta+g')
-  await expect(page.locator('.find-result')).toContainText('3 of')
-  await page.keyboard.press('ControlOrMeta+Shift+g')
-  await expect(page.locator('.find-result')).toContainText('2 of')
-})
-
-test("the browser opens no menu over a row's menu", async ({ page }) => {
-  await selectGroupId(page)
-  await page.keyboard.press('Shift+F10')
-  const opensMenu = (node: Element): boolean =>
-    node.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, cancelable: true }))
-  expect(await page.getByRole('menu').evaluate(opensMenu)).toBe(false)
-  expect(await page.getByRole('tree').first().evaluate(opensMenu)).toBe(false)
-  expect(await page.locator('h1').evaluate(opensMenu)).toBe(true)
-})
-
 freshTest('a search result opens in a new tab by Ctrl+click and by the middle button', async ({ page, context }) => {
   const before = await selectGroupId(page)
   await page.keyboard.type('/saslhand')

@@ -6,29 +6,8 @@ import { expectHex, openApi, row, tree, type } from '../support/editor.ts'
 
 const head = (size: string) => `${size} 002f 0000 00000000 0000 0000`
 const topic = (name: string) => `${name} 00000001 00000000`
-// The names "b", "b-2" and "new-1".
-const [B, B_2, NEW_1] = ['000162', '0003622d32', '00056e65772d31']
-
-test('a topic is added, named, moved, duplicated and removed, each with exactly its bytes', async ({ page }) => {
-  await openApi(page, 'OffsetDelete')
-  await row(page, 'request', 'body.Topics').getByRole('button', { name: 'Add topic' }).click()
-  await expectHex(page, 'request', `${head('00000029')} 00000002 ${topic('0000')} ${topic(NEW_1)}`)
-  await type(page, 'request', 'body.Topics[1].Name', 'b')
-  await expectHex(page, 'request', `${head('00000025')} 00000002 ${topic('0000')} ${topic(B)}`)
-
-  await row(page, 'request', 'body.Topics[1]').click()
-  await page.keyboard.press('Alt+ArrowUp')
-  await expectHex(page, 'request', `${head('00000025')} 00000002 ${topic(B)} ${topic('0000')}`)
-
-  await row(page, 'request', 'body.Topics[0]').click()
-  await page.keyboard.press('ControlOrMeta+d')
-  await expectHex(page, 'request', `${head('00000032')} 00000003 ${topic(B)} ${topic(B_2)} ${topic('0000')}`)
-
-  await row(page, 'request', 'body.Topics[2]').click()
-  await page.keyboard.press('Delete')
-  await expectHex(page, 'request', `${head('00000028')} 00000002 ${topic(B)} ${topic(B_2)}`)
-  await expect(row(page, 'request', 'body.Topics[2]')).toHaveCount(0)
-})
+// The name "new-1".
+const NEW_1 = '00056e65772d31'
 
 test('the menu of a row duplicates, moves and removes it', async ({ page }) => {
   await openApi(page, 'OffsetDelete')

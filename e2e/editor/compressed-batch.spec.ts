@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from '../support/shared-tab.ts'
-import { choose, expectHex, grid, hex, more, openApi, pick, row, tree, unfold, valuesMenu } from '../support/editor.ts'
+import { expectHex, grid, hex, openApi, pick, row, tree, unfold } from '../support/editor.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const RECORDS = `${BATCH}.compressedRecords`
@@ -96,22 +96,6 @@ test('editing a record inside recompresses: sizes, length and CRC follow, and a 
   await expectHex(page, 'request', before)
   await expect(compressed(page)).toContainText('on the wire, 138 uncompressed')
   await expect(inside(page, value)).toContainText('kettle')
-})
-
-test('decompressed records fold by key, and go with their batch', async ({ page }) => {
-  await openCompressed(page, 'snappy')
-  await more(page, 'Every field')
-  await page.keyboard.press('Escape')
-  await compressed(page).locator('.row-name').click()
-  await tree(page, 'request').first().focus()
-  await page.keyboard.press('Enter')
-  await expect(inside(page, `${BATCH}.records[0]`)).toHaveCount(0)
-  await page.keyboard.press('Enter')
-  await inside(page, `${BATCH}.records[0]`).click()
-  await expect(caption(page)).toBeVisible()
-  await choose(page, valuesMenu(page), 'Reset my edits')
-  await expect(compressed(page)).toHaveCount(0)
-  await expect(caption(page)).toHaveCount(0)
 })
 
 test('in a low window, a byte inside and its row are in view together', async ({ page }) => {

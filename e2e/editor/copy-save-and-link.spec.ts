@@ -82,21 +82,6 @@ test('a pasted frame has the same menu, and its link opens the same bytes', asyn
   await expect(other.getByRole('grid').first()).toContainText('mo-app')
 })
 
-for (const url of [
-  '?paste#hex=0000001200120000000000070008%2064656d6f2d617070',
-  '?paste#base64=AAAAEgASAAAAAAAHAAhkZW1vLWFwcA==',
-  '?paste#base64=AAAAEgASAAAAAAAHAAhkZW1vLWFwcA',
-  '?paste#HEX=0000001200120000000000070008%2064656d6f2d617070',
-  '?paste#base64url=AAAAEgASAAAAAAAHAAhkZW1vLWFwcA',
-  '?paste#bytes=0000001200120000000000070008%2064656d6f2d617070',
-  '?paste&hex=000000120012000000000007000864656d6f2d617070',
-  '#hex=000000120012000000000007000864656d6f2d617070',
-])
-  test(`a URL opens its bytes: ${url.replace(/=.*/, '')}, ${String(url.length)} characters`, async ({ page }) => {
-    await page.goto(url)
-    await expect(page.getByRole('grid', { name: 'Bytes of ApiVersions v0 request' })).toContainText('mo-app')
-  })
-
 test('the links in the manual open their bytes', async ({ page }) => {
   const links = [...readFileSync('docs/site.md', 'utf8').matchAll(/\?paste#\S+/g)]
   expect(links).toHaveLength(2)
@@ -105,12 +90,4 @@ test('the links in the manual open their bytes', async ({ page }) => {
     await page.goto(link)
     await expect(page.getByRole('grid', { name: 'Bytes of ApiVersions v0 request' })).toContainText('-app')
   }
-})
-
-test('a URL whose bytes are damaged says what is wrong with them', async ({ page }) => {
-  await page.goto('?paste#hex=0000001200120')
-  await expect(page.locator('#paste-found')).toContainText('odd number of hex digits')
-  await page.goto('about:blank')
-  await page.goto('?paste#hexa=00')
-  await expect(page.getByRole('main')).toContainText('Nothing here looks like bytes')
 })

@@ -54,12 +54,6 @@ test('a link to an example carries only the side that was edited', async ({ page
   await context.close()
 })
 
-test('the examples on the front page open with values', async ({ page }) => {
-  await page.goto('')
-  await page.getByRole('link', { name: /^Produce v9/ }).click()
-  await expect(row(page, 'request', 'body.TopicData[0].Name')).toContainText('"orders"')
-})
-
 test('the figure of the front page opens with its own values', async ({ page }) => {
   await page.goto('')
   await page.getByRole('figure').getByRole('link', { name: 'Open in editor' }).click()

@@ -1,9 +1,9 @@
-/** Finding one's way in a large frame: Find, Go to, and the names of owners. */
+/** Finding one's way in a large frame: Find, and the names of owners. */
 import { expect, type Page } from '@playwright/test'
 import { hexEncode, largeFetch, largeMetadata } from '#sources'
 import { expectValue, more, openApi, showView, type } from '../support/editor.ts'
 import { holdLaterScripts } from '../support/late-parts.ts'
-import { box, pressPaste, verdict } from '../support/paste.ts'
+import { box, pressPaste } from '../support/paste.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
 
 const bar = (page: Page) => page.getByRole('search', { name: 'Find in the frame' })
@@ -80,24 +80,6 @@ test('a far match stays in sight when its long tree is drawn anew', async ({ pag
   await expect(page.getByRole('treeitem', { selected: true })).toBeInViewport({ ratio: 0.9 })
 })
 
-test('Go to shows both readings of plain digits, and takes either', async ({ page }) => {
-  await pasteFrame(page, largeMetadata())
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Metadata response v11 or v12')
-  await expect(verdict(page)).toContainText('Fits v11 or v12.')
-  for (const [text, key, label] of [
-    ['4711', 'Enter', 'Hex 0x4711 (byte 18,193) Enter'],
-    ['4711', 'Shift+Enter', 'Decimal 4,711 (0x1267) Shift Enter'],
-    ['20000', 'Enter', 'Decimal 20,000 (0x4e20) Enter'],
-  ] as const) {
-    await more(page, 'Go to offset')
-    await page.getByRole('textbox', { name: 'Go to offset' }).fill(text)
-    const field = await page.getByRole('button', { name: label }).locator('code').innerText()
-    await page.keyboard.press(key)
-    await expect(place(page)).toHaveText(field)
-    await expect(page.locator('.byte-sheet [aria-live]')).toContainText(`offset ${/0x\w+/.exec(label)![0]},`)
-  }
-})
-
 freshTest('Find keeps an edit, and the keys that are typed while it loads', async ({ page }) => {
   const release = await holdLaterScripts(page, 'api/OffsetDelete/')
   await openApi(page, 'OffsetDelete')
@@ -141,21 +123,6 @@ test('in a capture, Ctrl+F searches the opened frame once it has the focus', asy
   expect(await pressFind(page)).toBe('browser')
   await tree.focus()
   expect(await pressFind(page)).toBe('page')
-})
-
-test('in Both, a miss names its side, and the menu offers no key that would edit a value', async ({ page }) => {
-  await openApi(page, 'Heartbeat')
-  await page.getByRole('tab', { name: 'Both' }).click()
-  await page.getByRole('button', { name: 'More actions' }).click()
-  await expect(page.getByRole('menuitem', { name: 'Go to offset' })).toHaveText('Go to offset decimal or hex')
-  await page.getByRole('menuitem', { name: 'Find in the frame' }).click()
-  await bar(page).getByRole('textbox').fill('ThrottleTimeMs')
-  await expect(bar(page).getByRole('status')).toHaveText('Not found in Request')
-})
-
-test('a response without errors says that only its version is unknown', async ({ page }) => {
-  await pasteFrame(page, largeMetadata(9))
-  await expect(verdict(page)).toContainText('Only the version is unknown: v11 or v12, with the same fields.')
 })
 
 test('the choice of the text column is remembered', async ({ page }) => {

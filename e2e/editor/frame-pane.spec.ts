@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test'
 import { listApis } from '#sources'
 import { sweep } from '../../codec/testdata/levels.ts'
 import { test } from '../support/shared-tab.ts'
-import { fill, grid, more, openApi, row, tree } from '../support/editor.ts'
+import { fill, grid, more, openApi, tree } from '../support/editor.ts'
 
 const WIDTHS = [390, 768, 1440, 2560] as const
 const CLICKS = 4
@@ -138,18 +138,6 @@ test('the pointer reaches an item of a submenu, in small steps or in one', async
     await page.mouse.up()
     await expect(page.getByRole('heading', { level: 1 }), `${steps} steps`).toHaveText('Compare')
   }
-})
-
-test('the bytes that a length or a checksum covers are outlined', async ({ page }) => {
-  await openApi(page, 'Produce', '?v=9&values=example&tree=every')
-  const covered = page.locator('.mark-covered-label')
-  await expect(row(page, 'request', 'size')).toContainText('241')
-  await row(page, 'request', 'size').click()
-  await expect(covered).toHaveText('241 bytes')
-  await row(page, 'request', 'body.TopicData[0].PartitionData[0].Records.batch[0].crc').click()
-  await expect(covered).toHaveText('under the CRC: 178 bytes')
-  await row(page, 'request', 'body.Acks').click()
-  await expect(covered).toHaveCount(0)
 })
 
 test('the first byte is high on the screen', async ({ page }) => {

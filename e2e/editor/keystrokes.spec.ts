@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
 import { dropSchema, openExample } from '../support/built-frame.ts'
-import { openApi, row, type Side } from '../support/editor.ts'
+import { type Side } from '../support/editor.ts'
 import { test } from '../support/shared-tab.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
@@ -127,29 +127,6 @@ for (const [name, { api, prepare, path, text = TEXT, expected }] of Object.entri
     await expect(page.getByRole('button', { name: `Version: v${api[1]}`, exact: true })).toBeVisible()
   })
 
-test('a whole SCRAM message is typed into empty bytes, and then has its fields', async ({ page }) => {
-  await openApi(page, 'SaslAuthenticate')
-  await row(page, 'request', 'body.AuthBytes').locator('.row-value').click()
-  await page.keyboard.type('n,,n=alice,r=abcdef123\n')
-  await expect(row(page, 'request', 'body.AuthBytes.username')).toContainText('"alice"')
-  await expect(row(page, 'request', 'body.AuthBytes.nonce')).toContainText('"abcdef123"')
-  await expect(page.getByRole('button', { name: 'Version: v2', exact: true })).toBeVisible()
-  await page.keyboard.press('ControlOrMeta+z')
-  await expect(row(page, 'request', 'body.AuthBytes')).toContainText('0 bytes')
-})
-
-test('Tab stops at a null value, and "was" is the value before the first key', async ({ page }) => {
-  const frame = await openExample(page, ...PRODUCE)
-  await frame.row(`${RECORD}.headerCount`).getByRole('button', { name: 'Add header' }).click()
-  await frame.typeOn(`${RECORD}.headers[1].key`, 'trace\tabc\n')
-  await frame.expectValues(`${RECORD}.headers[1].`, { key: 'trace', value: 'abc' })
-  await frame.focus('body.Acks')
-  await page.keyboard.press('Shift+Tab')
-  await frame.typeOn('body.TransactionalId', 'tx\t1\t12345')
-  await frame.expectValues('body.', { TransactionalId: 'tx', Acks: 1, TimeoutMs: 12_345 })
-  await expect(frame.row('body.TimeoutMs')).toContainText('was 30000')
-})
-
 test('a switch takes its word, and no key is a shortcut there', async ({ page }) => {
   const frame = await openExample(page, 'CreateTopics', 7)
   await frame.focus('body.timeoutMs')
@@ -167,14 +144,4 @@ test('keys that follow Enter on a null, or Add batch, arrive in the new value', 
     TransactionalId: 'tx,1',
     'TopicData[0].PartitionData[0].Records.batch[1].records[0].key': 'key,1',
   })
-})
-
-test('Tab stops at a masked value, and typing replaces it', async ({ page }) => {
-  const frame = await openExample(page, ...SASL)
-  await typePassword(frame)
-  await frame.focus('body.AuthBytes.authenticationId')
-  await frame.typeOn('body.AuthBytes.authenticationId', 'bob\ts3,cret\n')
-  await expect(frame.row('body.AuthBytes.password').getByRole('textbox')).toHaveValue('')
-  await showSecrets(frame, page)
-  await frame.expectValues('body.', { AuthBytes: '\0bob\0s3,cret' })
 })

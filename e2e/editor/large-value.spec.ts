@@ -22,46 +22,9 @@ async function openLarge(page: Page): Promise<void> {
   )
 }
 
-const field = (page: Page) => row(page, 'request', VALUE).getByRole('textbox', { name: 'value as hex' })
-const offsetInput = (page: Page) => row(page, 'request', VALUE).getByRole('textbox', { name: 'from' })
-
 /** The inspector counts the value with its length, which takes three bytes. */
 const expectSize = (page: Page, size: number): Promise<void> =>
   expect(page.locator('.node-extent')).toContainText(`${String(size + 3)} bytes`)
-
-test('a click on a large value puts a part of it into the page, and the others are a step away', async ({ page }) => {
-  await openLarge(page)
-  await row(page, 'request', VALUE).locator('.row-value').click()
-  await expect(field(page)).toBeFocused()
-  expect((await field(page).inputValue()).length).toBeLessThan(20_000)
-  await expect(field(page)).toHaveValue(/^00 01 02 /)
-  expect((await page.locator('body').textContent())!.length).toBeLessThan(100_000)
-
-  await row(page, 'request', VALUE).getByRole('button', { name: 'Next bytes' }).click()
-  // 4096 is 16 times 251 and 80.
-  await expect(field(page)).toHaveValue(/^50 51 52 /)
-  await row(page, 'request', VALUE).getByRole('button', { name: 'Previous bytes' }).click()
-  await expect(field(page)).toHaveValue(/^00 01 02 /)
-})
-
-test('what is typed into a part changes no other byte of the value', async ({ page }) => {
-  await openLarge(page)
-  await row(page, 'request', VALUE).locator('.row-value').click()
-  await offsetInput(page).fill(String(SIZE - 2))
-  await offsetInput(page).press('Enter')
-  // 899,998 is 3585 times 251 and 163.
-  await expect(field(page)).toHaveValue('a3 a4')
-  await field(page).fill('a3 a4 ff')
-  await expectSize(page, SIZE + 1)
-  await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
-  await offsetInput(page).fill('0')
-  await offsetInput(page).press('Enter')
-  await expect(field(page)).toHaveValue(/^00 01 02 /)
-
-  await page.getByRole('button', { name: 'Undo' }).click()
-  await expectSize(page, SIZE)
-  await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
-})
 
 test('the URL of the page leaves out a large value, and a reload still shows it', async ({ page }) => {
   await openLarge(page)

@@ -20,11 +20,3 @@ for (const view of ['Grid', 'Fields'] as const)
       await expect(page.locator('[data-editor]:focus')).toHaveValue(text)
     }
   })
-
-test('in the grid, a full stop steps the version although a value is selected', async ({ page }) => {
-  await openApi(page, 'Heartbeat', '?v=3&values=example')
-  await page.locator('.tree [data-path="body.GroupId"] .row-name').click()
-  await page.locator('.pane.is-current .byte-body').focus()
-  await page.keyboard.press('.')
-  await expect(page).toHaveURL(/v=4/)
-})

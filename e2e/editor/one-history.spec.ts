@@ -1,17 +1,7 @@
 /** What the editor holds besides its frames outlives a reload, and a page that was left holds nothing. */
 import { expect, type Page } from '@playwright/test'
 import { encodeFrame, hexEncode } from '#sources'
-import {
-  choose,
-  chooseVersion,
-  expectHex,
-  expectValue,
-  hex,
-  openApi,
-  row,
-  type,
-  valuesMenu,
-} from '../support/editor.ts'
+import { choose, chooseVersion, expectHex, expectValue, hex, openApi, type, valuesMenu } from '../support/editor.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
 import { expectStored } from '../support/stored-documents.ts'
 
@@ -84,15 +74,6 @@ test('an undo that shows the other side of a pasted pair leaves the focus on the
   await page.getByRole('tab', { name: /^Response/ }).click()
   await page.getByRole('tree').press('ControlOrMeta+z')
   await expect(page.locator('textarea:focus')).toHaveValue(/6f7264657273/)
-})
-
-test('Ctrl+Z in the untouched form for a tagged field undoes the last edit', async ({ page }) => {
-  await openApi(page, 'Heartbeat', '?values=example&tree=every')
-  const example = await hex(page, 'request')
-  await type(page, 'request', 'body.GroupId', 'abc')
-  await row(page, 'request', 'header._tags').getByRole('button', { name: /^Add/ }).click()
-  await page.getByRole('textbox', { name: 'Tag', exact: true }).press('ControlOrMeta+z')
-  await expectHex(page, 'request', example)
 })
 
 freshTest('going back and forth between the editor and Decode leaves no pages in memory', async ({ page, context }) => {

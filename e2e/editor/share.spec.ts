@@ -184,29 +184,6 @@ test('on a phone, an embed shows its last row, and a long one keeps its type and
   }
 })
 
-for (const url of ['api/ApiVersions/?v=0&embed', '?embed#hex=00000010001200000000000100066d792d617070'])
-  test(`the caption and the link of ${url} follow an edit`, async ({ page }) => {
-    await page.goto(url)
-    await page.locator('[data-path="header.clientId"] .field-box').click()
-    await page.keyboard.type('payments\n')
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('ApiVersions v0 request, 22 bytes')
-    await page.goto((await page.getByRole('link', { name: 'Open in Wirescope' }).getAttribute('href'))!)
-    await expect(page.getByRole('tree').first()).toContainText('"payments"')
-  })
-
-test('an edited embed of the example opens beside the response of the example', async ({ page }) => {
-  await page.goto('api/Metadata/?v=1&values=example&embed')
-  await page.locator('[data-path="header.clientId"] .field-box').click()
-  await page.keyboard.type('edited-client\n')
-  await page.locator('[data-path="header.correlationId"] .field-box').click()
-  await page.keyboard.type('4711\n')
-  await expect(page.getByRole('button', { name: 'Reset' })).toBeVisible()
-  await page.goto((await page.getByRole('link', { name: 'Open in Wirescope' }).getAttribute('href'))!)
-  await expect(page.getByRole('tree').first()).toContainText('"edited-client"')
-  await page.getByRole('tab', { name: 'Response' }).click()
-  await expect(page.getByRole('tree').last()).toContainText(/4711.*9092/)
-})
-
 test('the dialog says that a page of the CLI cannot be embedded', async ({ page }) => {
   await page.goto(pinVersion('api/Heartbeat/'))
   await share(page, 'Embed')
@@ -320,15 +297,6 @@ for (const query of ['api/Produce/?v=9&values=example&embed', '?embed#hex=000000
       await expect(page.frameLocator('iframe').locator('main.embed')).toContainText('correlation_id')
       expect(errors).toEqual([])
     })
-  })
-
-for (const [url, text] of [
-  ['?embed#hex=00000010001200000000000100066d792d617070', '"my-app"'],
-  ['api/Produce/?v=99&embed', 'Produce has no version 99'],
-] as const)
-  test(`the embed ${url} shows ${text}`, async ({ page }) => {
-    await page.goto(url)
-    await expect(page.locator('main.embed')).toContainText(text)
   })
 
 test('bytes that are too large for a link are offered as a file, and an embed says so', async ({ page }) => {

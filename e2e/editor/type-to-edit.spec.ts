@@ -3,7 +3,6 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import { sweep } from '../../codec/testdata/levels.ts'
 import { expectValue, hex, openApi, row, valuesMenu } from '../support/editor.ts'
 import { locateByte } from '../support/grid-geometry.ts'
-import { linkedRequest } from '../support/link.ts'
 import { pressPaste } from '../support/paste.ts'
 import { test } from '../support/shared-tab.ts'
 
@@ -133,20 +132,6 @@ test('a field that a link or a button has selected takes the typing too', async 
   await expectValue(page, 'request', TOPIC, '"vm"')
 })
 
-test('other rows keep their shortcuts, but V waits until Escape has deselected', async ({ page }) => {
-  await openApi(page, 'Heartbeat', '?v=2')
-  await clickName(page, 'size')
-  await page.keyboard.type('v.')
-  await expect(page.getByRole('button', { name: 'Version: v3' })).toBeVisible()
-  await clickName(page, 'body.GroupId')
-  await page.keyboard.press('Escape')
-  await page.keyboard.press('ArrowDown')
-  await expect(item(page, 'body.GenerationId')).toHaveAttribute('aria-selected', 'true')
-  await page.keyboard.press('Escape')
-  await page.keyboard.press('v')
-  await expect(page).toHaveURL(/decode\/$/)
-})
-
 test('a JSON value takes new lines, and the switch to text writes what was typed', async ({ page }) => {
   await openApi(page, 'Produce', PRODUCE)
   const field = item(page, `${RECORD}.value`)
@@ -175,16 +160,6 @@ test('new JSON is typed over several lines, and Enter accepts other text', async
   await page.keyboard.type('[INFO] a\n')
   await expect(page.getByRole('tree')).toBeFocused()
   expect(await valuesMenu(page).evaluate((menu) => menu.scrollWidth - menu.clientWidth)).toBe(0)
-})
-
-test('Backspace on a masked value says why it changes nothing', async ({ page }) => {
-  const login = Buffer.from('AAAAJAAkAAAAAAAHAAZjbGllbnQAAAAQAGFsaWNlAHNlY3JldDEyMw==', 'base64')
-  await openApi(page, 'SaslAuthenticate', `?v=0${linkedRequest(login)}`)
-  await page.locator('.row-name').getByText('password').click()
-  await page.keyboard.press('Backspace')
-  await expect(page.getByText('password is masked').first()).toBeVisible()
-  await page.getByRole('button', { name: 'Show secrets' }).click()
-  expect(await hex(page, 'request')).toBe(login.toString('hex'))
 })
 
 test('after a double click on a byte, a few bytes replace its field, and a frame is a new frame', async ({ page }) => {

@@ -50,20 +50,6 @@ async function expectUncovered(page: Page, text: string): Promise<void> {
   await expect.poll(() => notice.evaluate(isOnTop)).toBe(true)
 }
 
-test('a partition gets its own epoch back after another was removed', async ({ page }) => {
-  const partitions = 'body.Topics[0].Partitions'
-  const fetch = await openExample(page, 'Fetch', 11)
-  await fetch.type(`${partitions}[0].CurrentLeaderEpoch`, '111')
-  await fetch.menu(`${partitions}[0]`, 'Duplicate')
-  await fetch.type(`${partitions}[1].CurrentLeaderEpoch`, '222')
-  await fetch.stepTo(8)
-  await fetch.menu(`${partitions}[0]`, 'Remove')
-  await fetch.type(`${partitions}[0].FetchOffset`, '42')
-  await fetch.stepTo(13)
-  await fetch.stepTo(11)
-  await fetch.expectValues(partitions, { '[0].CurrentLeaderEpoch': 222, '[0].FetchOffset': 42n, '[1]': undefined })
-})
-
 test('Error is judged against its request', async ({ page }) => {
   const create = await openExample(page, 'CreateTopics', 4)
   await choose(page, valuesMenu(page), 'Error')

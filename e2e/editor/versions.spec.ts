@@ -24,34 +24,3 @@ test('from Fetch v11 to v12 compact encodings and tag counts appear', async ({ p
   const forgottenOfV12 = '02 01 02 00000000 00'
   await expectHex(page, 'request', `00000053 0001 000c 00000000 0000 00 ${fixed} ${topicOfV12} ${forgottenOfV12} 01 00`)
 })
-
-test('the stepper goes by keyboard and marks what each version is', async ({ page }) => {
-  await openApi(page, 'Produce', '?v=9')
-  await page.getByRole('button', { name: 'Version: v9' }).click()
-  const version = (group: string, number: number) =>
-    page.getByRole('group', { name: group, exact: true }).getByRole('menuitemradio', { name: `v${String(number)} ` })
-  await expect(version('Flexible', 9)).toBeChecked()
-  await expect(version('Not flexible', 8)).not.toBeChecked()
-  await expect(version('Removed in Kafka 4.0', 0)).toBeVisible()
-  await page.keyboard.press('Escape')
-  await page.keyboard.press('ArrowRight')
-  await expect(page).toHaveURL(/v=10/)
-  await page.keyboard.press('Home')
-  await expect(page).toHaveURL(/v=0/)
-  await page.keyboard.press('End')
-  await expect(page).toHaveURL(/v=13/)
-})
-
-test('edited values go along to another version', async ({ page }) => {
-  await openApi(page, 'OffsetFetch', '?v=5')
-  await row(page, 'request', 'body.GroupId').click()
-  await row(page, 'request', 'body.GroupId').getByRole('textbox').fill('shop')
-  await expect(row(page, 'request', 'body.GroupId')).toContainText('4 bytes')
-  await chooseVersion(page, 6)
-  await expect(
-    row(page, 'request', 'body.GroupId')
-      .getByRole('textbox')
-      .or(row(page, 'request', 'body.GroupId').getByText('"shop"')),
-  ).toBeVisible()
-  await expect(page).toHaveURL(/v=6/)
-})

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { pathToFileURL } from 'node:url'
 import { expect, type Page } from '@playwright/test'
 import { runWith } from '#sources'
-import { hex, more, openApi } from '../support/editor.ts'
+import { hex, openApi } from '../support/editor.ts'
 import { freshTest as test } from '../support/shared-tab.ts'
 
 const dialog = (page: Page) => page.getByRole('dialog', { name: 'Share' })
@@ -64,33 +64,6 @@ test('the picture of a comparison has both frames, and the marks of the page', a
   const { name, text } = await saveSvg(page)
   expect(name).toBe('Fetch-v11-request-and-Fetch-v13-request.svg')
   for (const part of ['>A: Fetch v11', '>B: Fetch v13', '>− Topic<', '>+ TopicId<']) expect(text).toContain(part)
-})
-
-test('a typed caption stays with its comparison', async ({ page }) => {
-  const caption = dialog(page).getByRole('textbox', { name: 'Caption' })
-  const compare = async (): Promise<void> => {
-    await more(page, 'Compare with', 'Another version')
-    await expect(page.getByRole('heading', { level: 1, name: 'Compare' })).toBeVisible()
-    await openPicture(page)
-  }
-  await openApi(page, 'Heartbeat', '?v=4&values=example')
-  await compare()
-  await caption.fill('Week 2')
-  await page.keyboard.press('Escape')
-  await openPicture(page)
-  await expect(caption).toHaveValue('Week 2')
-  await page.keyboard.press('Escape')
-  // A load of the page would forget all captions.
-  await expect(dialog(page)).toHaveCount(0)
-  await page.keyboard.press('/')
-  await page.keyboard.type('SyncGroup')
-  await page
-    .getByRole('option', { name: /SyncGroup/ })
-    .first()
-    .click()
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('SyncGroup')
-  await compare()
-  await expect(caption).toHaveValue(/^SyncGroup/)
 })
 
 for (const [width, height] of [

@@ -16,24 +16,6 @@ async function enterAt(page: Page, path: string): Promise<void> {
   await grid(page, 'request').focus()
 }
 
-test('hexadecimal digits write over the bytes, the tree follows each key, and one undo takes all back', async ({
-  page,
-}) => {
-  await openApi(page, 'OffsetDelete', '?values=example')
-  const before = await hex(page, 'request')
-  await enterAt(page, CLIENT)
-  await page.keyboard.type('64')
-  await expectValue(page, 'request', CLIENT, 'dhop-1')
-  await page.keyboard.type('65736b')
-  await expectValue(page, 'request', CLIENT, 'desk-1')
-  await expect(row(page, 'request', CLIENT)).toContainText('was "shop-1"')
-  await expect(page.locator('.mark-old')).toHaveText(['73', '68', '6f', '70'])
-  await expect(bar(page)).toContainText('Overwriting: 4 bytes')
-  await page.keyboard.press('ControlOrMeta+z')
-  await expectHex(page, 'request', before)
-  await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled()
-})
-
 test('bytes are pasted in any form, over a selected range too', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openApi(page, 'OffsetDelete', '?values=example')
@@ -53,31 +35,6 @@ test('bytes are pasted in any form, over a selected range too', async ({ page, c
   await expectValue(page, 'request', 'body.GroupId', '"shop"')
   await paste('nothing of the kind')
   await expect(page.locator('.message')).toContainText('nothing here looks like bytes')
-})
-
-test('bytes are found as hexadecimal, as text and as numbers', async ({ page }) => {
-  await openApi(page, 'Metadata', '?v=9&values=example')
-  await showSide(page, 'response')
-  await grid(page, 'response').focus()
-  await page.keyboard.press('ControlOrMeta+f')
-  const search = page.getByRole('search', { name: 'Find in the frame' })
-  const status = search.getByRole('status')
-  await page.keyboard.type('9092')
-  await expect(status).toContainText('1 of 3: int32')
-  await page.keyboard.press('Enter')
-  await expect(status).toContainText('2 of 3: int32')
-  await expect(row(page, 'response', 'body.Brokers[1].Port')).toHaveAttribute('aria-selected', 'true')
-  await page.keyboard.press('Shift+Enter')
-  await expect(status).toContainText('1 of 3')
-  await search.getByRole('textbox').fill('payments')
-  await expect(status).toContainText('1 of 1: text')
-  await expect(page.locator('.mark-found')).toHaveCount(1)
-  await search.getByRole('textbox').fill('00 00 23 84')
-  await expect(status).toContainText('1 of 3: hex')
-  await search.getByRole('textbox').fill('nowhere')
-  await expect(status).toHaveText('Not found')
-  await page.keyboard.press('Escape')
-  await expect(grid(page, 'response')).toBeFocused()
 })
 
 test('the search has a menu item too, for those without a keyboard', async ({ page }) => {

@@ -2,7 +2,18 @@ import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { exampleFrame, getApi } from '../../../codec/index.ts'
 import { encodeFragment } from '../../document/link-fragment.ts'
-import { choose, renderApp, type } from '../../testing/render-app.tsx'
+import {
+  choose,
+  clickAndLoad,
+  expectText,
+  fillIn,
+  find,
+  more,
+  renderApp,
+  row,
+  textOf,
+  type,
+} from '../../testing/render-app.tsx'
 import { withOwnSecrets } from '../../../codec/testdata/planted-secrets.ts'
 
 const HEX = '00000010001200000000000100066d792d617070'
@@ -92,4 +103,54 @@ test('blanks, look and caption are still there when the dialog is opened again',
   await click(screen.getByRole('button', { name: 'Share' }))
   await press('Picture')
   expect((await findPreview()).textContent).toBe(sheet)
+})
+
+test('a typed caption stays with its comparison', async () => {
+  const user = await renderApp('api/Heartbeat/?v=4&values=example')
+  const openCaption = async (): Promise<HTMLInputElement> => {
+    await clickAndLoad(screen.getByRole('button', { name: 'Share' }))
+    await press('Picture')
+    return within(dialog()).findByRole('textbox', { name: 'Caption' })
+  }
+  const compare = async (): Promise<HTMLInputElement> => {
+    await more(user, 'Compare with', 'Another version')
+    await screen.findByText('Compare', { selector: 'h1' })
+    return openCaption()
+  }
+  await fillIn(user, await compare(), 'Week 2')
+  await user.keyboard('{Escape}')
+  expect((await openCaption()).value).toBe('Week 2')
+  await user.keyboard('{Escape}')
+  // A load of the page would forget all captions.
+  await waitFor(() => expect(dialog()).toBeNull())
+  await user.keyboard('/')
+  await waitFor(() => find('.search-list'))
+  await user.keyboard('SyncGroup')
+  await user.click((await within(find('.search-list')).findAllByRole('option', { name: /SyncGroup/ }))[0]!)
+  await expectText(() => find('h1'), 'SyncGroup')
+  expect((await compare()).value).toMatch(/^SyncGroup/)
+})
+
+test('Share begins with a part only if that was selected on purpose', async () => {
+  const user = await renderApp('api/Heartbeat/?v=4&values=example')
+  const expectFirst = async (name: string): Promise<void> => {
+    await clickAndLoad(screen.getByLabelText('Share'))
+    await press('Embed')
+    const parts = await within(dialog()).findByRole('group', { name: 'What to share' })
+    expect(textOf(within(parts).getByRole('button', { pressed: true }))).toBe(name)
+    await press('Close')
+  }
+  await type(user, 'request', 'body.GroupId', 'other')
+  await expectText(() => row('request', 'size'), '79')
+  await user.keyboard('{Tab}')
+  await expectFirst('Request')
+  await type(user, 'request', 'body.MemberId', 'abc')
+  await expect.poll(() => location.href).toMatch(/MemberId/)
+  await expectFirst('Request')
+  await user.click(find('.row-name', row('request', 'body.GroupId')))
+  await expectFirst('Request')
+  await clickAndLoad(screen.getByLabelText('Share'))
+  await press('Picture')
+  const highlight = await within(dialog()).findByRole('combobox', { name: 'Highlight' })
+  expect(textOf(within(highlight).getByRole('option', { selected: true }))).toMatch(/^GroupId/)
 })

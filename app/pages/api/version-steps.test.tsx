@@ -1,7 +1,18 @@
-import { screen, waitFor } from '@testing-library/react'
+import { screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { storedDocuments } from '../../features/recent/site-storage.ts'
-import { chooseVersion, find, findAll, inspector, renderApp, row, textOf, type } from '../../testing/render-app.tsx'
+import {
+  chooseVersion,
+  expectText,
+  fillIn,
+  find,
+  findAll,
+  inspector,
+  renderApp,
+  row,
+  textOf,
+  type,
+} from '../../testing/render-app.tsx'
 
 // Without a storage, the notice of a failed save would appear at some time during a test.
 beforeEach(() => {
@@ -55,4 +66,15 @@ test('undo takes back the notice of a step, and its note in the inspector', asyn
   await waitFor(() => expect(findAll('.notice, .inspector-note')).toHaveLength(2))
   await user.click(screen.getByRole('button', { name: 'Undo' }))
   await waitFor(() => expect(findAll('.notice, .inspector-note')).toEqual([]))
+})
+
+test('edited values go along to another version', async () => {
+  const user = await renderApp('api/OffsetFetch/?v=5')
+  const group = () => row('request', 'body.GroupId')
+  await user.click(group())
+  await fillIn(user, within(group()).getByRole('textbox'), 'shop')
+  await expectText(group, '4 bytes')
+  await chooseVersion(user, 6)
+  await waitFor(() => expect(within(group()).getByRole('textbox')).toHaveProperty('value', 'shop'))
+  await expect.poll(() => location.href).toMatch(/v=6/)
 })

@@ -1,31 +1,29 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import type { UserEvent } from '@testing-library/user-event'
-import { beforeEach, expect, test, vi } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { selectionStore } from '../../document/selection.ts'
 import {
   expectHex,
+  expectText,
   expectValue,
   find,
   findAll,
+  giveGridsSize,
   grid,
   hex,
   paths,
   renderApp,
   row,
+  shownExchange,
   textOf,
   unfold,
-  shownExchange,
 } from '../../testing/render-app.tsx'
 
 const CLIENT = 'header.clientId'
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const bar = () => find('.writing-bar')
 
-beforeEach(() => {
-  // A grid takes keys once it has a size.
-  const measure = vi.spyOn(Element.prototype, 'getBoundingClientRect').mockReturnValue(new DOMRect(0, 0, 360, 36))
-  return () => measure.mockRestore()
-})
+beforeEach(giveGridsSize)
 
 const unfoldHeader = (user: UserEvent) => unfold(user, 'request', 'header')
 
@@ -43,6 +41,22 @@ async function selectBytesOf(user: UserEvent, path: string) {
   const size = layout.end(layout.row(path)) - layout.start(layout.row(path))
   await user.keyboard(`{Shift>}${'{ArrowRight}'.repeat(size - 1)}{/Shift}`)
 }
+
+test('hexadecimal digits write over the bytes, the tree follows each key, and one undo takes all back', async () => {
+  const user = await renderApp('api/OffsetDelete/?values=example')
+  const before = hex('request')
+  await enterAt(user, CLIENT)
+  await user.keyboard('64')
+  await expectValue('request', CLIENT, 'dhop-1')
+  await user.keyboard('65736b')
+  await expectValue('request', CLIENT, 'desk-1')
+  await expectText(() => row('request', CLIENT), 'was "shop-1"')
+  await waitFor(() => expect(findAll('.mark-old').map(textOf)).toEqual(['73', '68', '6f', '70']))
+  await expectText(bar, 'Overwriting: 4 bytes')
+  await user.keyboard('{Control>}z{/Control}')
+  await expectHex('request', before)
+  expect(screen.getByRole('button', { name: 'Undo' })).toHaveProperty('disabled', true)
+})
 
 test('inserted and deleted bytes change lengths, and Escape takes back what was written', async () => {
   const user = await renderApp('api/OffsetDelete/?values=example&tree=every')

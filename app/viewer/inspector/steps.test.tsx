@@ -14,6 +14,22 @@ async function openProduce(path: string) {
   return user
 }
 
+test('a compact string is taken apart: length, one less, text', async () => {
+  const user = await renderApp('api/Produce/?v=9&values=example')
+  const expectTexts = (selector: string, texts: unknown[]) =>
+    waitFor(() => expect(findAll(selector, inspector()).map(textOf)).toEqual(texts))
+  await user.click(find('.row-name', row('request', 'body.TopicData[0].Name')))
+  await expectTexts('.crumbs', ['orders / Name'])
+  await expectTexts('.run-big', ['07', '6f 72 64 65 72 73'])
+  await expand(user)
+  await expectTexts('.crumbs', ['RequestTopicDataordersName'])
+  await expectTexts('.run-big', ['07', '6f 72 64 65 72 73'])
+  await expectTexts(
+    '.node-steps li',
+    [/Varint 00000111 = 7/, /7 − 1.*6 bytes/, /UTF-8/].map((step) => expect.stringMatching(step) as unknown),
+  )
+})
+
 test('the steps follow what is typed', async () => {
   const user = await openProduce('body.TimeoutMs')
   await waitFor(() => expect(textOf(steps()[0]!)).toContain('117 × 256 + 48 = 30000'))

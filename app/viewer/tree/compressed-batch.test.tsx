@@ -1,6 +1,18 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { find, hex, renderApp, row, textOf, unfold } from '../../testing/render-app.tsx'
+import {
+  choose,
+  find,
+  hex,
+  more,
+  paths,
+  renderApp,
+  row,
+  textOf,
+  tree,
+  unfold,
+  valuesMenu,
+} from '../../testing/render-app.tsx'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const compressed = () => row('request', `${BATCH}.compressedRecords`)
@@ -49,6 +61,22 @@ test('compression and magic are chosen by name, and the records go along', async
   await unfold(user, 'request', `${message}[1]`)
   await waitFor(() => expect(textOf(row('request', `${message}[1].value`))).toContain('teapot'))
   await waitFor(() => expect(textOf(row('request', `${message}[1].crc`))).toContain('matches'))
+})
+
+test('decompressed records fold by key, and go with their batch', async () => {
+  const user = await openCompressed('snappy')
+  await more(user, 'Every field')
+  await user.keyboard('{Escape}')
+  await user.click(find('.row-name', compressed()))
+  act(() => tree('request').focus())
+  await user.keyboard('{Enter}')
+  await waitFor(() => expect(paths('request')).not.toContain(`${BATCH}.records[0]`))
+  await user.keyboard('{Enter}')
+  await user.click(await waitFor(() => inside(`${BATCH}.records[0]`)))
+  await screen.findByText('Decompressed bytes')
+  await choose(user, valuesMenu(), 'Reset my edits')
+  await waitFor(() => expect(paths('request')).not.toContain(`${BATCH}.compressedRecords`))
+  expect(screen.queryByText('Decompressed bytes')).toBeNull()
 })
 
 const isDecompressedShown = (): boolean => screen.queryByRole('grid', { name: /decompressed$/ }) !== null

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { describe, expect, test } from 'vitest'
 import { selectionStore } from '../../document/selection.ts'
-import { hex, paths, pick, renderApp, row, tree, type } from '../../testing/render-app.tsx'
+import { expectHex, find, hex, paths, pick, renderApp, row, tree, type } from '../../testing/render-app.tsx'
 
 const PRODUCE = 'api/Produce/?v=13&values=example'
 const METADATA = 'api/Metadata/?values=example&side=response'
@@ -174,4 +174,40 @@ test('Every field has the rows of the frame, the header, the body and the length
     '001a 4 [0]',
     '001a 4 PartitionIndex',
   ])
+})
+
+test('a topic is added, named, moved, duplicated and removed, each with exactly its bytes', async () => {
+  const head = (size: string) => `${size} 002f 0000 00000000 0000 0000`
+  const topic = (name: string) => `${name} 00000001 00000000`
+  // The names "b", "b-2" and "new-1".
+  const [B, B_2, NEW_1] = ['000162', '0003622d32', '00056e65772d31']
+  const user = await renderApp('api/OffsetDelete/')
+  await user.click(within(row('request', 'body.Topics')).getByRole('button', { name: 'Add topic' }))
+  await expectHex('request', `${head('00000029')} 00000002 ${topic('0000')} ${topic(NEW_1)}`)
+  await type(user, 'request', 'body.Topics[1].Name', 'b')
+  await expectHex('request', `${head('00000025')} 00000002 ${topic('0000')} ${topic(B)}`)
+
+  await user.click(row('request', 'body.Topics[1]'))
+  await user.keyboard('{Alt>}{ArrowUp}{/Alt}')
+  await expectHex('request', `${head('00000025')} 00000002 ${topic(B)} ${topic('0000')}`)
+
+  await user.click(row('request', 'body.Topics[0]'))
+  await user.keyboard('{Control>}d{/Control}')
+  await expectHex('request', `${head('00000032')} 00000003 ${topic(B)} ${topic(B_2)} ${topic('0000')}`)
+
+  await user.click(row('request', 'body.Topics[2]'))
+  await user.keyboard('{Delete}')
+  await expectHex('request', `${head('00000028')} 00000002 ${topic(B)} ${topic(B_2)}`)
+  expect(paths('request')).not.toContain('body.Topics[2]')
+})
+
+test("the browser opens no menu over a row's menu", async () => {
+  const user = await renderApp('api/Heartbeat/?values=example')
+  await user.dblClick(find('h1'))
+  await user.click(find('.row-name', row('request', 'body.GroupId')))
+  await user.keyboard('{Shift>}{F10}{/Shift}')
+  // `fireEvent` returns false if the default was prevented.
+  expect(fireEvent.contextMenu(await screen.findByRole('menu'))).toBe(false)
+  expect(fireEvent.contextMenu(tree('request'))).toBe(false)
+  expect(fireEvent.contextMenu(find('h1'))).toBe(true)
 })
