@@ -107,10 +107,16 @@ const mayLackFields = (node: Node): boolean =>
 
 const isNull = ({ layout, row }: Node): boolean => layout.value(row) === null
 
+/** Only its length or marker shows that a value is not null. */
+function hasStart({ layout, row }: Node): boolean {
+  const { role, startOf } = layout.shape(layout.isLeaf(row) ? row : row + 1)
+  return layout.end(row) > layout.start(row) && (role !== 'undecoded' || startOf !== undefined)
+}
+
 /** Whether the input lacks what would show a difference. Null differs from any value, also from the start of one. */
 function isMissing(a: Node | undefined, b: Node | undefined, mayBeMissing: boolean): boolean {
   if (!a || !b) return mayBeMissing || !isWhole(a ?? b)
-  return !(isWhole(a) && isWhole(b)) && ![a, b].some(isNull)
+  return !(isWhole(a) && isWhole(b)) && !([a, b].some(isNull) && [a, b].every(hasStart))
 }
 
 /** A count, length or tag buffer that only one side has, or that is written in another way. Its author must know. */

@@ -31,6 +31,8 @@ export interface Difference {
   readonly owners?: readonly string[]
   /** @internal What `a` and `b` stand for, such as an error's name. Only with `isForPeople`. */
   readonly meanings?: readonly (string | undefined)[]
+  /** @internal The first side that has the whole value, which can be null. Only with `isForPeople`. */
+  readonly wholeSide?: 'a' | 'b' | undefined
 }
 
 export interface Comparison {
@@ -88,7 +90,11 @@ export function compareOpened(a: readonly Layout[], b: readonly Layout[], option
       b: valueInB(right),
       incidental,
       ...(right && pathB !== path && { pathB }),
-      ...(options.isForPeople && { owners: listOwners(left ?? right!), meanings: [left, right].map(findMeaning) }),
+      ...(options.isForPeople && {
+        owners: listOwners(left ?? right!),
+        meanings: [left, right].map(findMeaning),
+        wholeSide: isWhole(left) ? 'a' : isWhole(right) ? 'b' : undefined,
+      }),
     })
   }
   differences.sort((x, y) => Number(x.incidental) - Number(y.incidental))
@@ -96,6 +102,8 @@ export function compareOpened(a: readonly Layout[], b: readonly Layout[], option
 }
 
 type Secrets = ReadonlyMap<Layout, readonly Range[]>
+
+const isWhole = (node: Node | undefined): boolean => node?.layout.isWhole(node.row) === true
 
 const findMeaning = (node: Node | undefined): string | undefined =>
   node && node.shape.secret !== true ? meaningOf(node.layout, node.row) : undefined
