@@ -28,6 +28,7 @@ export function remarksOn(layout: Layout, expectedId?: number, checksValues = tr
       end: layout.end(row),
       path: layout.path(row),
       ...(expected !== undefined && { expected }),
+      ...(code === 'secret' && layout.shape(row).isSuspected === true && { isSuspected: true }),
     })
   }
   const { schema, version } = layout.subject
@@ -39,15 +40,18 @@ export function remarksOn(layout: Layout, expectedId?: number, checksValues = tr
   if (dueHeader !== undefined) add('header-version', 'warning', Math.max(0, layout.row('header')), dueHeader)
   const swapped = checksValues ? findErrorAsThrottle(layout) : undefined
   if (swapped) add('error-as-throttle', 'warning', swapped.row, swapped.errorCode)
+  let suspected: number | undefined
   for (let row = 0; row < layout.rowCount; row = after(row)) {
-    const { secret, isUnvetted, name, role, words, region } = layout.shape(row)
+    const { secret, isUnvetted, isSuspected, name, role, words, region } = layout.shape(row)
     // These are masked as a precaution, and are no password in clear text.
     const isPrecaution =
       words === 'sasl.salt' ||
       words === 'sasl.verifier' ||
       (role !== 'field' && (region === 'batch' || region === 'record'))
     const isMasked = secret === true && !isPrecaution && hasClearContent(layout, row)
-    if (isMasked) add(isUnvetted === true ? 'unvetted' : 'secret', isUnvetted === true ? 'info' : 'warning', row)
+    if (isMasked && isUnvetted === true) add('unvetted', 'info', row)
+    else if (isMasked && isSuspected === true) suspected ??= row
+    else if (isMasked) add('secret', 'warning', row)
     if (checksValues && secret !== true && endsInControlBytes(layout, row)) add('control-bytes', 'warning', row)
     if (role !== 'field') continue
     if (schema?.name === 'FetchResponse' && name === 'Records' && layout.value(row) === null)
@@ -62,6 +66,7 @@ export function remarksOn(layout: Layout, expectedId?: number, checksValues = tr
     }
     if (schema?.name === 'ProduceRequest' && name === 'Acks' && layout.value(row) === 0) add('no-answer', 'info', row)
   }
+  if (suspected !== undefined) add('secret', 'warning', suspected)
   for (const { code, path, start, severity } of layout.problems) {
     if (code === 'tags-out-of-order') add('tag-order', 'warning', Math.max(0, layout.at(start)))
     if (code === 'partial-batch' && severity === 'info' && severeProblems(layout).length === 0 && /\[0\]$/.test(path))

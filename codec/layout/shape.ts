@@ -158,6 +158,11 @@ export interface NodeShape {
    * @internal
    */
   readonly isUnvetted?: boolean
+  /**
+   * Whether it is masked only because it may be part of a secret.
+   * @internal
+   */
+  readonly isSuspected?: boolean
   /** The key of the description of a row without a schema field: `frame.size`, `batch.crc`, `array.count`. */
   readonly words?: string
   /** For an array: the type of its elements. */

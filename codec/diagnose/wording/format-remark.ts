@@ -39,7 +39,8 @@ const SENTENCES: Record<RemarkCode, string> = {
 const countBatches = (batches: number): string =>
   batches > 1 ? ` This occurs in ${formatCount(batches, 'batch', 'batches')}.` : ''
 
-function describeRemark({ code, expected, late, misnumbered }: Remark): string {
+function describeRemark({ code, expected, late, misnumbered, isSuspected }: Remark): string {
+  if (isSuspected) return 'this may be part of a password or token. Check it before you share these bytes.'
   if (misnumbered) {
     const { first, batches } = misnumbered
     return `${describeOffsetDelta(first)}.${countBatches(batches)} ${describeOffsetEffect(first)}. ${SENTENCES[code]}.`

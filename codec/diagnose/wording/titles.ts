@@ -87,4 +87,5 @@ const REMARK_TITLES: Partial<Record<Remark['code'], string>> = {
   'wrong-offset-deltas': 'A record has a wrong offsetDelta.',
 }
 
-export const titleOfRemark = ({ code }: Remark): string => REMARK_TITLES[code] ?? 'The frame is unusual.'
+export const titleOfRemark = ({ code, isSuspected }: Remark): string =>
+  isSuspected ? 'Some bytes may be a secret.' : (REMARK_TITLES[code] ?? 'The frame is unusual.')

@@ -41,13 +41,29 @@ export function loginRows(tape: Tape, isDecodedAsLogin: boolean): MayBeSecret | 
   const broken = problems.some(({ severity }) => severity !== 'info')
   const login = findLoginHeader(bytes)
   if (login === undefined && hasLaterToken(tape)) return ({ code }) => CONTENT_CODES.has(code)
-  if (login === undefined) return broken && containsLogin(bytes) ? isUndecoded : undefined
+  if (login === undefined)
+    return broken && containsLogin(bytes)
+      ? (shape, start) => isUndecoded(shape) && !isStartOfText(tape, shape, start)
+      : undefined
   if (startsValidRecords(bytes)) return undefined
   if (isDecodedAsLogin && isSoundSoFar(tape)) return undefined
   if (!broken && (isDecodedAsLogin || !isMisreadLogin(tape, login))) return undefined
   const clientId = isDecodedAsLogin ? login + CLIENT_ID_OFFSET : -1
   return (shape, start) => (CONTENT_CODES.has(shape.code) ? start !== clientId : isInBody(shape))
 }
+
+const STRING_LENGTH_BYTES = 2
+const SPACE = 0x20
+
+/**
+ * Whether a row is the start of a handshake's string, and nothing else. If wrong lengths made it reach into a token, it
+ * would have the zeros of that token's size.
+ */
+const isStartOfText = (tape: Tape, { startOf }: NodeShape, start: number): boolean =>
+  startOf !== undefined &&
+  startsRequest(tape.bytes, 4, HANDSHAKE) &&
+  isSoundSoFar(tape) &&
+  tape.bytes.subarray(start + STRING_LENGTH_BYTES).every((byte) => byte >= SPACE)
 
 /** Whether a row has bytes, and lies behind the fields of the header. */
 export const isInBody = ({ region, code }: NodeShape): boolean =>
