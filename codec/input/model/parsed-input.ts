@@ -247,6 +247,8 @@ export interface InputPacket {
   readonly time: number | undefined
   /** The time that the dump prints, in microseconds. */
   readonly printedTime?: number | undefined
+  /** @internal Whether the text omits the rows after its bytes, so that their lack shows no snap length. */
+  readonly isShortened?: boolean
 }
 
 /** Why a part of the text was not read as bytes. */

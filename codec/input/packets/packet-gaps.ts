@@ -7,12 +7,12 @@ import type { InputChunk } from '../model/parsed-input.ts'
 const IPV6_HEADER = 40
 const TCP = 6
 
-/** One packet for the bytes before each gap, and one for those after the last. Each has a copy of the headers. */
+/** One packet for the bytes before each gap, and one for those after the last. Each has a copy of the headers, and a hole at its end if the text omits what follows. */
 export function splitPacketAtGaps(packet: InputChunk, link: number): InputChunk[] {
   const { bytes, spans = [] } = packet
   const gaps = packet.holes.filter(({ at }) => at > 0 && at < bytes.length)
   if (!gaps[0]) return [packet]
-  const head = { ...packet, bytes: bytes.subarray(0, gaps[0].at), holes: [] }
+  const head = { ...packet, bytes: bytes.subarray(0, gaps[0].at), holes: [gaps[0]] }
   const parser = new PacketParser()
   const isTcp = parser.parse(head.bytes, 0, head.bytes.length, link, 0) === 'tcp'
   const { ip, start: payload, sequence } = parser.segment
@@ -36,6 +36,7 @@ export function splitPacketAtGaps(packet: InputChunk, link: number): InputChunk[
     view.setInt32(tcp + 4, sequence + sent)
     if (gap) part[tcp + 13]! &= ~FIN
     sent += length
-    return { ...head, bytes: part, spans: [...spans.slice(0, 2 * payload), ...spans.slice(2 * from, 2 * to)] }
+    const holes = packet.holes.filter(({ at }) => at === to).map((hole) => ({ ...hole, at: part.length }))
+    return { ...head, bytes: part, holes, spans: [...spans.slice(0, 2 * payload), ...spans.slice(2 * from, 2 * to)] }
   })
 }

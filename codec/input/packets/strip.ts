@@ -93,7 +93,13 @@ export function withPayloads(source: SourceText, reading: Reading): Reading {
   if (packets.length === 0) return reading
   const printed = packets.map(({ before }) => (isDump ? parseTime(before) : undefined))
   const times = new Clock().elapsed(printed)
-  const capture = packets.map(({ bytes, link }, i) => ({ bytes, link, time: times[i], printedTime: printed[i] }))
+  const capture = packets.map(({ bytes, link, holes }, i) => ({
+    bytes,
+    link,
+    time: times[i],
+    printedTime: printed[i],
+    ...(holes.at(-1)?.at === bytes.length && { isShortened: true }),
+  }))
   const asCapture = isDump && plain.length === 0 && views.size === 0 && { capture }
   const join = (skipsPreludes: boolean): Joined =>
     new PacketJoiner(skipsPreludes, (packetIndex) => packets[packetIndex], views).join(capture, true)

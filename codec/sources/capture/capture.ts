@@ -158,8 +158,8 @@ export class DumpedCapture {
     }
     if (packets[0]?.time !== undefined) this.list.hasTimes = true
     this.#reader ??= new CaptureReader(this.list, this.options)
-    for (const { bytes, link, time = 0 } of packets)
-      this.#reader.addPacket(bytes, 0, bytes.length, link, time, this.#count++)
+    for (const { bytes, link, time = 0, isShortened } of packets)
+      this.#reader.addPacket(bytes, 0, bytes.length, link, time, this.#count++, isShortened)
     return true
   }
 
