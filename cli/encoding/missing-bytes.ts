@@ -50,6 +50,7 @@ export function findMissingInDecoded(document: BodyDocument): string | undefined
   const { problems = [], body, hex } = document
   const gap = findGap(document)
   if (gap !== undefined) return gap
+  if (problems.some(({ expected }) => expected === 'its start')) return 'the input lacks its start'
   // In a whole frame, only a batch can end early.
   const mayBeCut = body === null || problems.some(({ path }) => path === 'size')
   if (mayBeCut && endsEarly(problems, true)) return ENDS_EARLY

@@ -15,7 +15,7 @@ import { METADATA_RECORD } from '../nested/catalog-formats.ts'
 import { decodeRecordSet } from '../records/record-set.ts'
 import { type FrameSpec, hasHeader, hasSize, isPart } from './frame-spec.ts'
 import { formatNamed, opened } from './nested-formats.ts'
-import { withGap } from './gap.ts'
+import { withGap, withoutStart } from './gap.ts'
 
 /**
  * Rows over the body of one message, without size and header. Does not open nested formats. Throws SchemaError for a
@@ -99,7 +99,8 @@ export function decodePlain(bytes: Uint8Array, spec: FrameSpec): Layout {
       const name = /^(?:value|reading):(.+)$/.exec(format)?.[1]
       const nested = name === undefined ? undefined : formatNamed(name)
       if (!nested) throw new RangeError(`There is no format ${quotedText(format)}`)
-      return decodeNested(bytes, nested)
+      const layout = decodeNested(bytes, nested)
+      return spec.lacksStart ? withoutStart(layout) : layout
     }
   }
 }

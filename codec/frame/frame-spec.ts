@@ -44,6 +44,11 @@ export interface FrameSpec {
    * @internal
    */
   readonly gap?: { readonly length?: number }
+  /**
+   * For bytes that are not recognised: whether the input omits the start of their frame.
+   * @internal
+   */
+  readonly lacksStart?: true
 }
 
 /** The format of bytes that are not recognised. */

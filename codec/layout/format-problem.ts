@@ -12,11 +12,12 @@ const sum = (value: string | number): string => (typeof value === 'number' ? `0x
 /** Vendors number their own APIs far above Kafka's. */
 const MIN_VENDOR_KEY = 256
 
-function explainPartialBatch(text: string, { severity, path }: Problem): Wording {
+function explainPartialBatch(text: string, { severity, path, inPartialField }: Problem): Wording {
+  if (inPartialField) return `${text}. The input has only a part of its records field`
   if (severity !== 'info') return [text, 'Check its batchLength, and whether the records are complete']
-  // Batches outside any message can be from a log.
+  // Batches outside any message can be from a log, and no length shows whether the input has them all.
   return path.startsWith('records')
-    ? `${text}. Fetched records can end like this at the fetch size limit, and a log segment after a crash or in a copy made during a write`
+    ? `${text}. Unless the input was shortened, fetched records can end like this at the fetch size limit, and a log segment after a crash or in a copy made during a write`
     : `${text}. In a Fetch response this is normal: the broker stops at the fetch size limit`
 }
 
@@ -153,9 +154,11 @@ const PREDICATES = {
   'kafka-json': (e, a) =>
     `is JSON with the fields of ${e}${a === 0 ? '' : ` and of ${a} more ${a === 1 ? 'message' : 'messages'}`}. To get its bytes, encode it on the page or with wirescope encode`,
   'not-recognised': (e, a) =>
-    e === 'a batch'
-      ? `has ${bytes(a)} outside the complete batches. They can be other fields of a frame, or part of another batch`
-      : `${a === '' ? 'is not recognised as a frame, a record batch or a value with a schema id' : `has only ${bytes(a)}, and is too short to tell what it is`}. If it is a record's key or value, add its schema. If it is part of a frame, choose its API and version`,
+    e === 'its start'
+      ? 'begins inside a frame or batch whose start is omitted, so these bytes cannot be decoded. Paste the missing rows too'
+      : e === 'a batch'
+        ? `has ${bytes(a)} outside the complete batches. They can be other fields of a frame, or part of another batch`
+        : `${a === '' ? 'is not recognised as a frame, a record batch or a value with a schema id' : `has only ${bytes(a)}, and is too short to tell what it is`}. If it is a record's key or value, add its schema. If it is part of a frame, choose its API and version`,
 } satisfies Partial<Record<ProblemCode, Sentence>>
 
 /** Sentences that follow the path after a colon. Most have their own subject. */

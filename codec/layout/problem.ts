@@ -96,7 +96,7 @@ export type ProblemCode =
   | 'avro-container' // a warning about its schema, or nothing; why its records cannot be read, or nothing
   | 'invalid-value' // the format; the reason
   | 'kafka-json' // the first message and version that it fits; how many others it fits
-  | 'not-recognised' // 'a batch' if the bytes around are batches; their number, if few or between batches
+  | 'not-recognised' // 'a batch' among batches, 'its start' after a gap; their number, if few or between batches
   | 'values-closed' // rows of keys and values that are shown; none
   | 'needs-api' // an API to read a response by; none
 
@@ -127,6 +127,11 @@ export interface Problem {
   readonly least?: number
   /** For truncated bytes: whether they end inside a varint, whose full length is unknown. */
   readonly inVarint?: true
+  /**
+   * For a partial batch: whether its records field is not whole either, so that nothing shows a limit of the sender.
+   * @internal
+   */
+  readonly inPartialField?: true
   /**
    * Set if the layout lists no further problem with this code.
    * @internal

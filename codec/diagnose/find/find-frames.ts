@@ -169,7 +169,8 @@ export class FrameFinder {
       // What is left of a frame whose start is in a gap can be the end of a password.
       const isRestOfLogin = part.format === UNRECOGNISED_FORMAT && part.chunk === secretChunk
       const mayBeSecret = isRestOfLogin || mayHideSecret(chunk, part, found.frame, followsLogin)
-      const own = frameOf(found, chunk, { cut: part.cut, mayBeSecret }, spec, this.#secrets)
+      const lacksStart = part.format === UNRECOGNISED_FORMAT && !part.cut
+      const own = frameOf(found, chunk, { cut: part.cut, lacksStart, mayBeSecret }, spec, this.#secrets)
       followsLogin = LOGIN_APIS.includes(own.spec.apiKey ?? -1)
       if (followsLogin || (own.hasSecrets && !mayBeSecret)) secretChunk = part.chunk
       const frame = {
@@ -302,7 +303,11 @@ const BINARY_PROTOCOLS: readonly Foreign['protocol'][] = ['tls', 'proxy', 'postg
 function frameOf(
   { frame, layout: known }: Identified,
   input: InputChunk,
-  { cut, mayBeSecret }: { readonly cut: Cut | undefined; readonly mayBeSecret: boolean },
+  {
+    cut,
+    lacksStart,
+    mayBeSecret,
+  }: { readonly cut: Cut | undefined; readonly lacksStart: boolean; readonly mayBeSecret: boolean },
   stated: Partial<FrameSpec>,
   secrets: KnownSecrets,
 ): FoundFrame {
@@ -318,8 +323,9 @@ function frameOf(
     ...bareSpec(frame),
     ...(isText ? { format: 'reading:text' as const } : lacksSize && { lacksSize }),
     ...(cut && { gap: cut.length === undefined ? {} : { length: cut.length } }),
+    ...(lacksStart && { lacksStart }),
   }
-  const layout = known && !cut ? known : decodePlain(bytes, spec)
+  const layout = known && !cut && !lacksStart ? known : decodePlain(bytes, spec)
   // A frame masks its own secrets.
   const isSecretValue = input.hasSecret === true && spec.format.startsWith('reading:')
   const marks: SecretMark[] = []
