@@ -5,10 +5,12 @@ import {
   compareOpened,
   decodeAs,
   describeMistake,
+  formatFrameSize,
   formatQuantity,
   statesDoubt,
   withShortPaths,
   type Difference,
+  type Explanation,
   DIFFERENCE_LABELS,
   formatDeparture,
   formatProblem,
@@ -74,6 +76,8 @@ interface Input {
   readonly marks: FoundFrame['marks']
   readonly layouts: readonly Layout[]
   readonly counts: CaveatCounts
+  /** The best one for `spec`. */
+  readonly explanation: Explanation | undefined
 }
 
 async function compare(args: Arguments, io: Io): Promise<number> {
@@ -105,8 +109,8 @@ async function compare(args: Arguments, io: Io): Promise<number> {
   const frames = [a.layouts[0]!, b.layouts[0]!]
   const lines = (): string[] => [
     ...Object.entries({ A: a, B: b }).map(
-      ([name, { spec, bytes, sure }]) =>
-        `${name}: ${sure ? '' : 'likely '}${specLabel(spec)}, ${formatQuantity(bytes.length, 'byte')}`,
+      ([name, { spec, layouts, sure, explanation }]) =>
+        `${name}: ${sure ? '' : 'likely '}${specLabel(spec)}, ${formatFrameSize(layouts[0]!, explanation)}`,
     ),
     ...(departure ? [withShortPaths(formatDeparture(departure, mistakes?.[0]?.truncated), ...frames)] : []),
     ...(mistakes ?? []).map(
@@ -149,7 +153,16 @@ async function readInput(file: string, option: string, args: Arguments, io: Io):
       for (const problem of diagnosis.problems)
         if (OVERRULED_OPTIONS.includes(problem.code)) io.note(`${file}: ${formatProblem(problem)}`)
       const { sure, marks } = frame.found
-      return { bytes, sure, marks, spec: diagnosis.spec, layouts: spaces, counts: countFrame(frame, found) }
+      const [explanation] = diagnosis.explanations
+      return {
+        bytes,
+        sure,
+        marks,
+        spec: diagnosis.spec,
+        layouts: spaces,
+        counts: countFrame(frame, found),
+        explanation,
+      }
     }
   } catch (error) {
     throw error instanceof InputError ? new UsageError(`${file}: ${error.message}`) : error
@@ -162,7 +175,12 @@ async function decodeLike(input: Input, other: Input): Promise<Input> {
   if (!spec || specLabel(spec) === specLabel(input.spec)) return input
   // With the same schemas as the other frame.
   const open = other.layouts[0]!.subject.openValues ?? openValues
-  return { ...input, spec, layouts: await openAllCompressed(open(decodeAs(input.bytes, spec), undefined)) }
+  return {
+    ...input,
+    spec,
+    explanation: undefined,
+    layouts: await openAllCompressed(open(decodeAs(input.bytes, spec), undefined)),
+  }
 }
 
 const MAX_VALUE_LENGTH = 100
@@ -186,12 +204,12 @@ function excerpt(text: string, other: string): string {
 const formatMeaning = (value: Difference['a'], meaning: string | undefined): string =>
   meaning && typeof value !== 'object' ? ` (${meaning})` : ''
 
-function formatDifference({ path, kind, a, b, incidental, owners = [], meanings = [] }: Difference): string {
+function formatDifference({ path, kind, a, b, incidental, owners = [], meanings = [], wholeSide }: Difference): string {
   const [textA, textB] = [visibleJson(a), visibleJson(b)]
   const left = excerpt(textA, textB) + formatMeaning(a, meanings[0])
   const right = excerpt(textB, textA) + formatMeaning(b, meanings[1])
   const { mark, word } = DIFFERENCE_LABELS[kind]
-  const known = a === null ? (b === null ? 'not known' : `B has ${right}`) : `A has ${left}`
+  const known = wholeSide === undefined ? 'not known' : wholeSide === 'a' ? `A has ${left}` : `B has ${right}`
   const values = { changed: `${left} -> ${right}`, added: right, removed: left, reencoded: left, missing: known }[kind]
   const place = owners.length > 0 ? `${path} (${owners.join(' / ')})` : path
   return `${mark} ${word.padEnd(10)} ${place}: ${values}${incidental ? ' (incidental)' : ''}`

@@ -161,7 +161,7 @@ async function picture(args: Arguments, io: Io): Promise<number> {
   if (!isRecognised(frame)) return EXIT.broken
 
   const { layout, part } = at === undefined ? { layout: frame.diagnosis.layout } : findRange(frame.spaces, at, to)
-  const title = sheetCaption(blank, frame.diagnosis.spec, layout, part)
+  const title = sheetCaption(blank, frame.diagnosis.spec, layout, part, frame.diagnosis.explanations[0])
   const highlighted = textOption(args, 'highlight')
   const highlight = highlighted === undefined ? undefined : findRange([layout], highlighted).part
   if (highlight && part && (highlight.end <= part.start || highlight.start >= part.end))

@@ -10,6 +10,7 @@ import {
   formatEntry,
   formatExplanation,
   formatForeign,
+  formatFrameSize,
   formatQuantity,
   formatReaction,
   DEPENDS_ON_READING,
@@ -51,7 +52,7 @@ export function formatHeading(frame: DiagnosedFrame, paint: Paint, showSecrets =
   const id = found.correlationId === undefined ? '' : `, correlation id ${found.correlationId}`
   if (!isRecognised(frame)) return paint('bold', `${number}not recognised, ${size}`)
   const guess = found.sure ? '' : number === '' ? 'Could be ' : 'could be '
-  return paint('bold', `${number}${guess}${name}${id}, ${size}`)
+  return paint('bold', `${number}${guess}${name}${id}, ${formatFrameSize(diagnosis.layout, diagnosis.explanations[0])}`)
 }
 
 /** Problems, their root cause, and what would fit. */

@@ -2,9 +2,11 @@
 import { describe, expect, it } from 'vitest'
 import {
   allPaths,
+  captionFor,
   commentFields,
   decodeAs,
   findFrames,
+  formatProblem,
   guessRelease,
   hexEncode,
   type Layout,
@@ -108,6 +110,15 @@ describe('a frame that lacks bytes', () => {
       )
       expect(statements!.length, frame.name).toBeGreaterThan(0)
       expect(listUntrue(statements!, ofWhole!), frame.name).toEqual([])
+    }
+  })
+
+  it('has both sizes in its caption, and no batch that a limit has truncated', async () => {
+    for (const frame of framesOf(1200)) {
+      const [shortened] = await layOutBoth(frame)
+      const sizes = `, truncated, ${frame.start.length} of ${frame.whole.length} bytes`
+      expect(captionFor(frame.spec, shortened), frame.name).toContain(sizes)
+      expect(shortened.problems.map(formatProblem).join(' '), frame.name).not.toContain('size limit')
     }
   })
 

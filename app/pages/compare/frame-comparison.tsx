@@ -8,6 +8,7 @@ import {
   DIFFERENCE_LABELS,
   findMistakes,
   formatDeparture,
+  formatFrameSize,
   formatQuantity,
   getApi,
   isCompressed,
@@ -254,7 +255,7 @@ function Heading({ onConvert }: { readonly onConvert: (version: number) => void 
   return (
     <>
       <code className="pane-message">{specLabel(state.spec)}</code>
-      <span className="pane-size">{formatQuantity(state.bytes.length, 'byte')}</span>
+      <span className="pane-size">{formatFrameSize(state.layout)}</span>
       {hi > lo && (
         <select
           translate="no"

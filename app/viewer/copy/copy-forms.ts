@@ -6,6 +6,7 @@ import {
   isFramed,
   layoutToText,
   markdownTable,
+  noteTruncation,
   rowToKafkaJson,
   specTitle,
   visibleJson,
@@ -22,11 +23,15 @@ export type CopyForm = ByteForm | 'fields' | 'text' | 'json' | 'markdown'
 /** Formats a part of a frame for the clipboard; `constant` names it in code. Throws an error for the user if the part has no such form. */
 export function copyOf(form: CopyForm, layout: Layout, part: SelectedPart, spec: FrameSpec, constant: string): string {
   const bytes = layout.bytes.subarray(part.start, part.end)
+  const joinLines = (lines: Iterable<string>): string => {
+    const note = noteTruncation(layout, part)
+    return [...(note === undefined ? [] : [note, '']), ...lines].join('\n')
+  }
   switch (form) {
     case 'fields':
-      return [...fieldLines(layout, { range: part, showSecrets: true })].join('\n')
+      return joinLines(fieldLines(layout, { range: part, showSecrets: true }))
     case 'markdown':
-      return [...markdownTable(layout, { range: part, showSecrets: true })].join('\n')
+      return joinLines(markdownTable(layout, { range: part, showSecrets: true }))
     case 'text':
       return layoutToText(layout, undefined, rowOf(part, 'a text tree'))
     case 'json': {

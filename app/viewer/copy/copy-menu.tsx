@@ -4,6 +4,7 @@ import { useState } from 'react'
 import {
   commentedLiteral,
   commentFields,
+  noteTruncation,
   formatCount,
   isLiteralLanguage,
   literalLabel,
@@ -73,7 +74,7 @@ export function listCopyItems(offered: OfferedPart, commentChoice: boolean | und
     const constant = nameConstant(offered)
     if (!hasComments || !isLiteralLanguage(form)) return copyOf(form, layout, part, spec, constant)
     const options = { range: part, secrets: findMasked(), showSecrets: viewStore.getState().secretsShown }
-    return commentedLiteral(commentFields(layout, options), form, constant)
+    return commentedLiteral(commentFields(layout, options), form, constant, noteTruncation(layout, part))
   }
   const copy = async (form: CopyForm, label: string): Promise<void> => {
     try {

@@ -45,8 +45,18 @@ function addComments(codes: readonly string[], lines: readonly Line[], language:
   )
 }
 
-/** The same declaration as that of `sourceLiteral`, for the bytes of all fields. */
-export function commentedLiteral(fields: readonly CommentedBytes[], language: LiteralLanguage, name = 'frame'): string {
+/** The same declaration as that of `sourceLiteral`, for the bytes of all fields. `note` is a comment above it. */
+export function commentedLiteral(
+  fields: readonly CommentedBytes[],
+  language: LiteralLanguage,
+  name = 'frame',
+  note?: string,
+): string {
+  const above = note === undefined ? '' : `${LITERAL_FORMS[language].comment} ${escapeComment(note, language)}\n`
+  return above + writeDeclaration(fields, language, name)
+}
+
+function writeDeclaration(fields: readonly CommentedBytes[], language: LiteralLanguage, name: string): string {
   const bytes = concat(fields.map((field) => field.bytes))
   if (bytes.length === 0) return sourceLiteral(bytes, language, name)
   if (isTooLongForArray(bytes, language)) return writeJavaHex(fields, nameIn(language, name))

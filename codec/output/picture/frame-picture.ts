@@ -1,6 +1,8 @@
 /** Draws a frame, or a part of it, for a slide, a paper or a README. */
 import type { Range } from '../../bytes/range.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
+import type { Explanation } from '../../diagnose/diagnosis.ts'
+import { formatFrameSize, formatTruncatedSize } from '../../diagnose/truncation.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import type { Layout, LayoutSubject } from '../../layout/layout.ts'
 import { nameRegion } from '../../layout/shape.ts'
@@ -275,14 +277,18 @@ function drawLegend(
 const rightOf = (shape: PictureShape): number =>
   'text' in shape ? (shape.isCentred === true ? 0 : shape.x + textWidth(shape.text, shape)) : shape.x + shape.width
 
-/** `Produce v9 request, 245 bytes`, or `Produce v9 request: Acks, 2 of 245 bytes`. */
+/** `Produce v9 request, 245 bytes`, or `Produce v9 request: Acks, 2 of 245 bytes`. `best` is the best explanation. */
 export function captionFor(
   spec: FrameSpec,
-  { bytes, origin }: Layout,
+  layout: Layout,
   part?: Range & { readonly name: string },
+  best?: Explanation,
 ): string {
-  const whole = `${specLabel(spec)}${origin ? ', decompressed' : ''}`
-  const size = formatQuantity(bytes.length, 'byte')
+  const whole = `${specLabel(spec)}${layout.origin ? ', decompressed' : ''}`
+  const size = formatFrameSize(layout, best)
   if (part === undefined) return `${whole}, ${size}`
-  return `${whole}: ${part.name === '' ? '' : `${part.name}, `}${String(part.end - part.start)} of ${size}`
+  const [name, length] = [part.name === '' ? '' : `${part.name}, `, part.end - part.start]
+  return formatTruncatedSize(layout, best) === undefined
+    ? `${whole}: ${name}${String(length)} of ${size}`
+    : `${whole} (${size}): ${name}${formatQuantity(length, 'byte')}`
 }

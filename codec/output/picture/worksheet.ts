@@ -1,6 +1,8 @@
 /** What goes with a worksheet: a caption without its answers, and a part to print if the whole is too large. */
 import { formatQuantity } from '../../bytes/quantities.ts'
 import type { Range } from '../../bytes/range.ts'
+import type { Explanation } from '../../diagnose/diagnosis.ts'
+import { formatFrameSize } from '../../diagnose/truncation.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { findSecrets } from '../../layout/secrets.ts'
@@ -16,28 +18,39 @@ type NamedRange = Range & { readonly name: string }
 const API_FIELDS = new Set(['header.apiKey', 'header.apiVersion'])
 
 /** As much of a picture's usual caption as answers no blank. */
-export function captionWithout(blank: readonly Blank[], spec: FrameSpec, layout: Layout, part?: NamedRange): string {
-  if (blank.length === 0) return captionFor(spec, layout, part)
+export function captionWithout(
+  blank: readonly Blank[],
+  spec: FrameSpec,
+  layout: Layout,
+  part?: NamedRange,
+  best?: Explanation,
+): string {
+  if (blank.length === 0) return captionFor(spec, layout, part, best)
   const parts = shownParts(layout, rangeOf(layout, part), false, [])
   const answers = listAnswers(layout, parts, blank)
   const isSafe = (text: string): boolean => text !== '' && findAnswer(text, answers) === undefined
   const asksValues = blank.includes('values')
   const asksApi = asksValues && parts.some(({ path }) => API_FIELDS.has(path))
   const subject = [asksApi ? '' : specLabel(spec), spec.side ?? ''].find(isSafe) ?? ''
-  const { start, end } = rangeOf(layout, part)
   const pieces = [
     subject,
     layout.origin ? 'decompressed' : '',
     blank.includes('names') ? '' : (part?.name ?? ''),
     // A size is the value of a length field, or follows from one.
-    asksValues ? '' : formatQuantity(end - start, 'byte'),
+    asksValues ? '' : part ? formatQuantity(part.end - part.start, 'byte') : formatFrameSize(layout, best),
   ]
   return pieces.filter(isSafe).join(', ')
 }
 
 /** The default caption of a picture, which is a worksheet if it has blanks. */
-export function sheetCaption(blank: readonly Blank[], spec: FrameSpec, layout: Layout, part?: NamedRange): string {
-  const caption = captionWithout(blank, spec, layout, part)
+export function sheetCaption(
+  blank: readonly Blank[],
+  spec: FrameSpec,
+  layout: Layout,
+  part?: NamedRange,
+  best?: Explanation,
+): string {
+  const caption = captionWithout(blank, spec, layout, part, best)
   return blank.length === 0 ? caption : ['Worksheet', caption].filter(Boolean).join(': ')
 }
 

@@ -3,6 +3,7 @@ import {
   CLIENT_LABELS,
   formatCount,
   formatNumber,
+  formatTruncatedSize,
   type FrameSpec,
   groupCandidates,
   hasTrait,
@@ -128,7 +129,7 @@ export function describeSource(paste: Paste, pasted: Pasted, isChosen: boolean):
   // Beside an error message, doubtful bytes are not what the heading is about.
   const isGuess = !isChosen && frames.some(({ isTextGuessed, sure }) => isTextGuessed && (sure || !found.explanation))
   return [
-    isOneFrame && describeLength(paste.documents.of(frames[0]!).source()),
+    isOneFrame && describeLength(paste.documents.of(frames[0]!).store.getState()),
     pasted.text !== '' && `${isGuess ? 'probably ' : ''}from ${nameSource(paste, pasted, found)}`,
     isChosen && 'as you chose',
     isOneFrame &&
@@ -150,8 +151,9 @@ function isApiInferred(frame: FoundFrame, documents: FrameDocuments): boolean {
 }
 
 /** A message is well-formed without its size, but cannot be sent so. */
-const describeLength = ({ bytes, spec }: Pick<FoundFrame, 'bytes' | 'spec'>): string =>
-  formatCount(bytes.length, 'byte') + (spec.format === 'header+body' ? ' without a size prefix' : '')
+const describeLength = ({ bytes, spec, layout }: Pick<FoundFrame, 'bytes' | 'spec' | 'layout'>): string =>
+  (formatTruncatedSize(layout) ?? formatCount(bytes.length, 'byte')) +
+  (spec.format === 'header+body' ? ' without a size prefix' : '')
 
 function nameSource(paste: Paste, pasted: Pasted, found: InputResult): string {
   if (pasted.part) return 'your selection'
