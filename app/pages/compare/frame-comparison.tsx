@@ -9,7 +9,6 @@ import {
   findMistakes,
   formatDeparture,
   formatFrameSize,
-  formatQuantity,
   getApi,
   isCompressed,
   offsetBefore,

@@ -28,7 +28,7 @@ export function headsView(heading: string): boolean {
 /** What tcpdump says of packets that are not IP. */
 const NOT_IP = /\b(?:ARP|STP|LLDP|LACPv1|ethertype)\b/
 
-interface DumpedPacket extends PacketText {
+interface DumpedPacket extends PacketText, Pick<InputChunk, 'holes'> {
   readonly link: number
   /** The text since the previous chunk. */
   readonly before: string

@@ -43,7 +43,7 @@ export function loginRows(tape: Tape, isDecodedAsLogin: boolean): MayBeSecret | 
   if (login === undefined && hasLaterToken(tape)) return ({ code }) => CONTENT_CODES.has(code)
   if (login === undefined)
     return broken && containsLogin(bytes)
-      ? (shape, start) => isUndecoded(shape) && !isStartOfText(tape, shape, start)
+      ? (shape, start) => isUndecoded(shape, start) && !isStartOfText(tape, shape, start)
       : undefined
   if (startsValidRecords(bytes)) return undefined
   if (isDecodedAsLogin && isSoundSoFar(tape)) return undefined

@@ -21,7 +21,7 @@ import {
   specTitle,
   UNRECOGNISED_FORMAT,
 } from '../../../../codec/index.ts'
-import type { ByteDocument } from '../../../document/byte-document.ts'
+import type { ByteDocument, DocumentState } from '../../../document/byte-document.ts'
 import { type ChosenSpec, isGuessed, isInHeader } from '../../../features/paste/chosen-spec.ts'
 import type { FrameDocuments } from '../../../features/paste/frame-documents.ts'
 import type { Paste, Pasted } from '../../../features/paste/paste.ts'
@@ -151,7 +151,7 @@ function isApiInferred(frame: FoundFrame, documents: FrameDocuments): boolean {
 }
 
 /** A message is well-formed without its size, but cannot be sent so. */
-const describeLength = ({ bytes, spec, layout }: Pick<FoundFrame, 'bytes' | 'spec' | 'layout'>): string =>
+const describeLength = ({ bytes, spec, layout }: DocumentState): string =>
   (formatTruncatedSize(layout) ?? formatCount(bytes.length, 'byte')) +
   (spec.format === 'header+body' ? ' without a size prefix' : '')
 
