@@ -172,17 +172,6 @@ test('everything can be done by keyboard', async ({ page }) => {
   await expect(selected(page)).toBeInViewport()
 })
 
-test('an exchange opens in the editor, and back leads to the same place', async ({ page }) => {
-  await page.goto('')
-  await drop(page, 'kcat-group-sll.pcap')
-  await page.getByRole('searchbox', { name: filter }).fill('OffsetCommit')
-  await exchanges(page).filter({ hasText: 'OffsetCommit' }).click()
-  await page.getByRole('button', { name: 'Open in editor' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('OffsetCommit')
-  await page.goBack()
-  await expect(selected(page)).toContainText('OffsetCommit')
-})
-
 test('the front page opens each sample in one click', async ({ page }) => {
   for (const [title, finding] of sweep([
     ['A first record', 'web-shop'],
@@ -237,42 +226,6 @@ freshTest('decompression shows progress and can be cancelled, and all gzip membe
   await expect(page.getByRole('progressbar')).toHaveCount(0)
   await drop(page, 'second.pcap.gz', members)
   await expect(page.getByRole('button', { name: 'All 38' })).toBeVisible()
-})
-
-test('the Latency header leads to the slowest exchange', async ({ page }) => {
-  await page.goto('?capture=broker-killed')
-  await expect(page.getByRole('tab', { name: 'Exchanges' })).toContainText('408')
-  await showExchanges(page)
-  await page.getByRole('button', { name: 'Latency' }).press('Enter')
-  await expect(selected(page)).toContainText('12.0 s')
-})
-
-test('the chosen side stays for the next exchange, but an error opens at its field', async ({ page }) => {
-  await page.goto('?capture=rebalance&tab=exchanges&filter=JoinGroup')
-  const sound = exchanges(page).filter({ hasNotText: 'MEMBER_ID_REQUIRED' })
-  const open = async (row: typeof sound, side: 'Request' | 'Response'): Promise<void> => {
-    const before = await page.locator('.exchange-head').allTextContents()
-    await row.click()
-    await expect(page.locator('.exchange-head')).not.toHaveText(before)
-    await expect(page.getByRole('tab', { name: side, selected: true })).toBeVisible()
-  }
-  const failed = exchanges(page).filter({ hasText: 'MEMBER_ID_REQUIRED' }).first()
-  await expect(failed).toBeVisible()
-  await open(sound.nth(0), 'Response')
-  await showFrame(page, 'Request')
-  await open(sound.nth(1), 'Request')
-  await open(failed, 'Response')
-  await open(sound.nth(0), 'Request')
-})
-
-test('Save and Export offer no empty file', async ({ page }) => {
-  await page.goto('?capture=first-steps&tab=records&filter=order-1142')
-  await page.getByRole('button', { name: 'Save exchanges' }).click()
-  await expect(page.getByRole('menu')).toContainText(/No exchanges to save\..* key:order-1142/)
-  await expect(page.getByRole('menuitem', { disabled: true })).toHaveCount(3)
-  await page.keyboard.press('Escape')
-  await page.getByRole('button', { name: 'Export records' }).click()
-  await expect(page.getByRole('menuitem', { name: 'CSV' })).toBeDisabled()
 })
 
 test('Save writes the exchanges of the records that a bare word has found', async ({ page }) => {

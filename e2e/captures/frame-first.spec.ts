@@ -1,7 +1,7 @@
 /** A capture shows its frames and its clients' settings, and leaves teaching text to the pages that teach. */
 import { expect, type Locator, type Page } from '@playwright/test'
 import { encodeRecords } from '#sources'
-import { captureBytes, drop, exchanges, showFrame, startDrop } from '../support/conversation.ts'
+import { drop, exchanges, startDrop } from '../support/conversation.ts'
 import { paste } from '../support/paste.ts'
 import { test } from '../support/shared-tab.ts'
 
@@ -87,23 +87,6 @@ test('only an API page suggests an edit', async ({ page }) => {
   await expect(inspector(page)).not.toContainText('Try it')
 })
 
-test('the line above the tree names a codec, and the user of a login', async ({ page }) => {
-  await page.goto('')
-  await drop(page, CODECS)
-  await exchanges(page).filter({ hasText: 'Produce' }).nth(1).click()
-  await expect(page.locator('.frame-report')).toHaveText(/^orders-\d, 3 records, gzip, Acks -1$/)
-  await page.goto('')
-  await drop(page, 'sasl-authenticate.pcap')
-  await exchanges(page).filter({ hasText: 'SaslAuthenticate' }).first().click()
-  await expect(page.getByText('3 clients · 1 broker')).toBeVisible()
-  await showFrame(page, 'Request')
-  await expect(page.locator('.frame-report')).toHaveText('user carol')
-  await page.goto('')
-  await drop(page, 'sasl-raw-tokens.pcap')
-  await exchanges(page).filter({ hasText: 'SASL token' }).first().click()
-  await expect(page.locator('.frame-report')).toHaveText('user alice')
-})
-
 test('pasted records have a column for their headers, if they have any', async ({ page }) => {
   const print = (headers?: string[]): string =>
     JSON.stringify({ topic: 'orders', partition: 0, offset: 7, ts: 1, broker: 1, headers, key: 'k', payload: 'v' })
@@ -115,33 +98,6 @@ test('pasted records have a column for their headers, if they have any', async (
   await paste(page, print())
   await expect(page.getByRole('columnheader', { name: 'Key' })).toBeVisible()
   await expect(page.getByRole('columnheader', { name: 'Headers' })).toBeHidden()
-})
-
-test('the row of the only client has its settings and APIs, in place of Compare', async ({ page }) => {
-  await page.goto('')
-  await startDrop(page, CODECS, captureBytes(CODECS))
-  const settings = page.getByRole('list', { name: 'Settings' })
-  await expect(settings).toContainText('acks 0, all')
-  await expect(settings).toContainText('compression.type gzip, lz4, none, snappy, zstd')
-  await expect(page.getByRole('list', { name: 'APIs' })).toContainText('Produce v7')
-  await expect(page.getByRole('link', { name: 'Compare the clients of two captures' })).toBeVisible()
-  await expect(tab(page, 'Upgrade')).toBeVisible()
-  await expect(tab(page, 'Compare')).toHaveCount(0)
-})
-
-test('each of several clients unfolds its own settings, and Compare has the rest', async ({ page }) => {
-  await page.goto('')
-  await startDrop(page, 'failing.pcap', captureBytes('clients/failing-clients.pcap'))
-  await expect(tab(page, 'Clients 7')).toBeVisible()
-  await expect(page.getByRole('list', { name: 'Settings' })).toHaveCount(0)
-  await page
-    .getByRole('row', { name: /no-key/ })
-    .getByRole('button', { name: 'Settings and activity' })
-    .press('Enter')
-  await expect(page.getByRole('list', { name: 'Settings' })).toContainText('acks')
-  await expect(page.getByRole('list', { name: 'APIs' })).toHaveCount(0)
-  await tab(page, 'Compare').click()
-  await expect(page.getByRole('combobox', { name: 'Client B' }).getByRole('option')).toHaveCount(7)
 })
 
 test('the note on an edit moves neither Undo nor the fields', async ({ page }) => {

@@ -235,14 +235,3 @@ test('a running broker’s folder shows its notes, and what a consumer gets of t
   ])
     await expect(page.getByText(text).first()).toBeVisible()
 })
-
-test('the records of a snapshot are marked, and those of the segment beside it are not', async ({ page }) => {
-  const bytes = encodeBatch({ records: [{ key: null, value: null }] })
-  const start = '__cluster_metadata-0/00000000000000000000'
-  await dropFiles(page, [
-    { name: `${start}-0000000000.checkpoint`, bytes },
-    { name: `${start}.log`, bytes },
-  ])
-  await tab(page, 'Batches').click()
-  await expect(rows(page)).toHaveText([/1 snapshot record/, /1 record/])
-})

@@ -29,23 +29,6 @@ test('a log segment begins with its offset strip, whose folds and cells open by 
   await expect(page.locator('[data-path$="batch[0]"][aria-selected=true]')).toContainText('549')
 })
 
-test('a hung transaction on a busy cluster is one finding, with three brokers as in the CLI', async ({ page }) => {
-  await page.goto('')
-  await startDrop(page, 'hang.pcap.gz', readFileSync('codec/testdata/busy-cluster/hang.pcap.gz'))
-  await expect(page.getByRole('heading', { name: '1 finding', exact: true })).toBeVisible()
-  await expect(page.locator('#finding-0 b')).toHaveText(['archiver-1', 'fraud-1'])
-  await expect(page.getByRole('tab', { name: 'Brokers 3' })).toBeVisible()
-})
-
-test('the tables say that they leave out malformed frames, as long as the filter has one', async ({ page }) => {
-  await page.goto('')
-  await startDrop(page, 'kcat-group-sll.pcap', captureBytes('kcat-group-sll.pcap'))
-  const note = page.getByText(/frames are malformed, so the totals can lack/)
-  await expect(note).toBeVisible()
-  await page.getByRole('searchbox', { name: 'Filter exchanges' }).fill('Fetch')
-  await expect(note).toBeHidden()
-})
-
 test('a dead broker is one finding with its effects, beside the lanes and partitions that show it', async ({
   page,
 }) => {

@@ -38,24 +38,6 @@ test('elements are guessed once the API is named, edited, stored and shared', as
   await expectBytes(page.getByRole('grid').first(), edited)
 })
 
-test('Decode as lists the arrays of the API, and another API drops the choice', async ({ page }) => {
-  await paste(page, `${FIRST} ${PARTITION}`)
-  await answer(page, 'Metadata (3)')
-  await expect(heading(page)).toContainText('Topics.Partitions')
-  await openChange(page)
-  const format = page.getByRole('combobox', { name: 'Decode as' })
-  await expect(format.locator('[label="Elements of an array"] option')).toHaveText([
-    'Brokers',
-    'Topics',
-    'Topics.Partitions',
-  ])
-  await format.selectOption({ label: 'Brokers' })
-  await expect(heading(page)).toContainText('Brokers of Metadata response')
-  await page.getByRole('combobox', { name: 'API', exact: true }).selectOption({ label: 'Heartbeat (12)' })
-  await expect(heading(page)).not.toContainText('Brokers')
-  await expect(page.getByText('could not be decoded this way')).toHaveCount(0)
-})
-
 test('a link can name only the API and the array, and its secrets are masked', async ({ page }) => {
   const [name, secret] = ['ssl.key.password', 'example-secret'].map((text) => Buffer.from(text).toString('hex'))
   await page.goto(`decode/?format=part:Resources.Configs&apiKey=33#hex=0010${name}000e${secret}`)

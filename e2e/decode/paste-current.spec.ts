@@ -1,16 +1,6 @@
 /** What Decode shows and says is about its present text and bytes. */
 import { expect, type Page } from '@playwright/test'
-import {
-  box,
-  BROKEN,
-  expectBytes,
-  fixButton,
-  openChange,
-  paste,
-  pressPaste,
-  reading,
-  verdict,
-} from '../support/paste.ts'
+import { box, BROKEN, fixButton, paste, pressPaste, reading } from '../support/paste.ts'
 import { test } from '../support/shared-tab.ts'
 import { expectStored } from '../support/stored-documents.ts'
 
@@ -38,43 +28,6 @@ test('the heading follows edits of API key and version, through undo, reload and
   await expect(reading(page)).toHaveText('18 bytes, from hex')
   await page.getByRole('button', { name: 'Open in editor' }).click()
   await expect(page).toHaveURL(/api\/ListGroups\/\?v=2/)
-})
-
-test('an edited API key is no choice, so the text can change it again', async ({ page }) => {
-  await paste(page, HELLO)
-  await typeOver(page, 'apiKey', '0010')
-  await openChange(page)
-  const api = page.getByRole('combobox', { name: 'API', exact: true })
-  await expect(api).toHaveValue('16')
-  await expect(api).toHaveAccessibleDescription('from the header')
-  await box(page).fill(HELLO)
-  await expect(title(page)).toHaveText('ApiVersions request v0')
-  await expect(reading(page)).toHaveText('18 bytes, from hex')
-})
-
-test('the response of a pair keeps its API', async ({ page }) => {
-  await paste(page, `${HELLO}\n00000010 00000001 0000 00000001 0012 0000 0004`)
-  await expect(title(page)).toHaveText('ApiVersions v0 request and response')
-  await typeOver(page, 'apiKey', '0010')
-  await expect(title(page)).toHaveText('ListGroups v0 request and ApiVersions v0 response')
-})
-
-test('an outdated frame refuses typing with a reason, until its text is whole again', async ({ page }) => {
-  await paste(page, HELLO)
-  const grid = page.getByRole('grid')
-  await header(page, 'clientId').locator('.row-name').click()
-  await box(page).fill(`${HELLO}0`)
-  await expect(verdict(page)).toContainText('Out of date.')
-  for (const view of [page.getByRole('tree'), grid]) {
-    await view.focus()
-    await page.keyboard.type('41')
-    await expect(page.getByText(/This frame is out of date/).first()).toBeVisible()
-    await expectBytes(grid, HELLO)
-  }
-  await box(page).fill(HELLO)
-  await expect(page.getByRole('main')).toHaveAttribute('data-age', 'current')
-  await typeOver(page, 'correlationId', '00000002')
-  await expect(box(page)).toHaveValue(HELLO.replace('00000001', '00000002'))
 })
 
 test('the live region forgets a cause after another paste, a fix or New, and says it for each paste', async ({

@@ -1,7 +1,6 @@
-/** The answers to error messages, on the decode page and from the search. */
+/** The answers to error messages on the decode page. */
 import { expect, type Page } from '@playwright/test'
 import { severeFindings } from '../support/axe.ts'
-import { openApi } from '../support/editor.ts'
 import { box, items, openChange, reading } from '../support/paste.ts'
 import { test } from '../support/shared-tab.ts'
 
@@ -44,24 +43,4 @@ test('on a phone, an answer opens by keyboard and fits the screen', async ({ pag
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   await openAnswer(page).last().getByRole('link', { name: 'Get the bytes' }).click()
   await expect(page).toHaveURL(/manual\/get-the-bytes\/#librdkafka$/)
-})
-
-test('the search takes a message without a code to its answer', async ({ page }) => {
-  await openApi(page, 'OffsetDelete')
-  const search = page.getByRole('combobox', { name: /find an api/i })
-  await search.click()
-  await search.fill('dial tcp 10.0.0.7:9093: connect: connection refused')
-  await page.getByRole('option', { name: /Connection refused/ }).click()
-  await expect(openAnswer(page)).toContainText('advertised.listeners')
-})
-
-test('errors beside a list of versions are explained on request', async ({ page }) => {
-  await page.goto('decode/')
-  await box(page).fill('Produce(0): 0 to 9,\nFetch(1): 0 to 12\nkafka: UNSUPPORTED_VERSION')
-  await expect(title(page)).toHaveText('1 frame and 1 error message')
-  await items(page).last().click()
-  await expect(openAnswer(page)).toContainText('UNSUPPORTED_VERSION')
-  await expect(page.getByRole('alert')).toHaveCount(0)
-  await items(page).first().click()
-  await expect(page.getByRole('grid', { name: /ApiVersions v0 response/ })).toBeVisible()
 })

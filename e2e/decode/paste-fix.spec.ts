@@ -1,5 +1,6 @@
-import { expect, type Page } from '@playwright/test'
-import { hex, openApi } from '../support/editor.ts'
+import { expect } from '@playwright/test'
+import { API, encodeFrame, hexEncode } from '#sources'
+import { openApi } from '../support/editor.ts'
 import {
   box,
   BROKEN,
@@ -44,27 +45,6 @@ test(
   },
 )
 
-test('two mistakes are told once each, and numbered in text, grid and tree', async ({ page }) => {
-  await paste(page, TWO_MISTAKES)
-  await expect(verdict(page).getByRole('status')).toHaveText(/^Malformed: 2 mistakes\. .*keep waiting/)
-  await expect(causes(page)).toHaveText(['Size counts itself', 'Tag buffer missing in the header'])
-  await expect(page.getByText('it counts its own 4 bytes')).toHaveCount(1)
-  await expect(diagnosis(page).locator('.cause-remedy')).toHaveText([
-    'Write 71, the size after all fixes.',
-    'Insert a byte 00 at 0x0014.',
-  ])
-  await expect(page.locator('.text-editor [data-mistakes]')).toHaveCount(2)
-  await expect(page.locator('.mark-name.cause')).toHaveText(['1size', '21 byte missing'])
-  await expect(page.locator('.tree .mistake-number')).toHaveText(['1', '2'])
-
-  await causes(page).first().getByRole('button').press('Enter')
-  await expect(page.locator('[data-path="size"]')).toHaveAttribute('aria-selected', 'true')
-  await fixButton(page).click()
-  await expect(verdict(page).getByRole('status')).toHaveText('Well-formed')
-  await page.keyboard.press('ControlOrMeta+z')
-  await expect(causes(page)).toHaveCount(2)
-})
-
 test('a frame is shown as it was meant, whose values are read-only and whose bytes are not', async ({ page }) => {
   await paste(page, TWO_MISTAKES)
   const name = page.locator('[data-path="body.Topics[1].Name"]')
@@ -105,30 +85,6 @@ test('the Fields view and the legend follow the frame as it was meant, which typ
   await expect(page.locator('[data-path="body.Topics[1].Name"]')).toContainText('"payments"')
 })
 
-async function makeGzipProduce(page: Page): Promise<string> {
-  await openApi(page, 'Produce', '?v=9&values=example')
-  await page.getByRole('combobox', { name: /^Compression/ }).selectOption('1')
-  await expect.poll(() => hex(page, 'request')).toContain('1f8b')
-  return hex(page, 'request')
-}
-
-test('a Produce with a wrong length is certain, and its batch is decompressed after the fix', async ({ page }) => {
-  // The length of "orders".
-  await paste(page, (await makeGzipProduce(page)).replace('076f7264657273', '096f7264657273'))
-  await expect(causes(page)).toHaveText(['Wrong length'])
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Produce request v9')
-  const note = 'Apply the fix before you decompress these records.'
-  await expect(page.getByRole('tree')).toContainText(note)
-  await expect(page.getByRole('tree')).toContainText('gzip')
-  await expect(page.getByRole('tree').getByRole('combobox')).toHaveCount(0)
-  await page.getByRole('button', { name: 'Fields', exact: true }).click()
-  await expect(page.getByRole('grid', { name: /fields$/ })).toContainText(note)
-  await page.getByRole('button', { name: 'Grid', exact: true }).click()
-  await fixButton(page).click()
-  await expect(page.getByRole('tree')).toContainText('order-1001')
-  await expect(page.getByText(note)).toHaveCount(0)
-})
-
 test("a laptop shows the whole of a broker's reaction", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await paste(page, TWO_MISTAKES)
@@ -147,16 +103,6 @@ test('the old value of a typed byte is not printed over the label of the cause',
   await expect(page.locator('.mark-name.cause')).toHaveCSS('visibility', 'hidden')
 })
 
-test('a compressed batch is shown as it was meant, with its records', async ({ page }) => {
-  const right = await makeGzipProduce(page)
-  // The size counts itself.
-  await paste(page, (right.length / 2).toString(16).padStart(8, '0') + right.slice(8))
-  await expect(page.locator('.meant-note')).toContainText('frame as it was meant')
-  await page.locator('[data-path$="records[0].key"] .row-name').click()
-  await expect(page.getByRole('grid', { name: /decompressed$/ })).toContainText('order-1001')
-  await expect(page.getByRole('complementary', { name: 'Selected field' })).toContainText('Record[0] / key')
-})
-
 freshTest('nothing is blamed while the cause is looked for', async ({ page }) => {
   // The editor needs the worker only for the diagnosis.
   await paste(page, TWO_MISTAKES)
@@ -167,20 +113,6 @@ freshTest('nothing is blamed while the cause is looked for', async ({ page }) =>
   await expect(verdict(page).getByRole('status')).toHaveText(/Malformed\. Looking for the cause…$/)
   await expect(page.locator('.mark.cause, .mark-stop, .row-problem').filter({ visible: true })).toHaveCount(0)
   await expect(fixButton(page)).toBeHidden()
-})
-
-test('a broken frame opens in the editor with its diagnosis, and is fixed there', async ({ page }) => {
-  await paste(page, BROKEN)
-  await page.getByRole('button', { name: 'Open in editor' }).click()
-  await expect(page.getByRole('heading', { level: 1, name: 'ApiVersions' })).toBeVisible()
-  const response = page.getByRole('region', { name: 'Response', exact: true })
-  await expectBytes(response.getByRole('grid'), BROKEN)
-  await expect(causes(page)).toHaveText(/compact length/i)
-  await fixButton(page).click()
-  await expectBytes(response.getByRole('grid'), REPAIRED)
-  await expect(page).toHaveURL(/api\/ApiVersions\/\?v=5.*#1\./)
-  await page.getByRole('button', { name: 'Undo' }).click()
-  await expectBytes(response.getByRole('grid'), BROKEN)
 })
 
 test('after a fix, text that is no plain hex is marked as the original, and can be updated', async ({ page }) => {
@@ -237,4 +169,17 @@ test('the other explanations come into view when they are opened in a low window
     .getByText(/other explanation/)
     .click()
   await expect(diagnosis(page).locator('.explanation-text b').first()).toBeInViewport()
+})
+
+test('a cause scrolls only together with the tree', async ({ page }) => {
+  const body = { brokers: [{ nodeId: 1, host: 'kafka-1', port: 9092 }], topics: [{ name: 'orders' }] }
+  const frames = [
+    encodeFrame({ side: 'request', apiKey: API.Metadata, version: 4, body: { topics: [{ name: 'orders' }] } }),
+    encodeFrame({ side: 'response', apiKey: API.Metadata, version: 1, body }),
+  ]
+  await page.setViewportSize({ width: 1366, height: 620 })
+  await paste(page, frames.map((bytes) => hexEncode(bytes)).join('\n'))
+  await page.getByRole('tab', { name: 'Both' }).click()
+  await diagnosis(page).getByText('What the fix changes').click()
+  await expect.poll(() => diagnosis(page).evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0)
 })

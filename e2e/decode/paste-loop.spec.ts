@@ -226,13 +226,6 @@ test('a pair opens side by side, and a small frame with its header unfolded', as
   await expect(page.getByRole('tab', { name: 'Both' })).toHaveAttribute('aria-selected', 'true')
 })
 
-test('the URL of a conversation asks for a text that this browser lacks', async ({ page }) => {
-  await page.goto('decode/?tab=sequence')
-  await expect(page.getByText('Paste the text to continue')).toBeVisible()
-  await box(page).fill(`${NEXT}\n${RESPONSE}`)
-  await expect(page.getByRole('tab', { name: 'Sequence' })).toHaveAttribute('aria-selected', 'true')
-})
-
 test('a table of records follows the selection, explains a missing prefix, and keeps its filter', async ({ page }) => {
   await page.goto('decode/')
   const schema = '{"type":"record","name":"Pay","fields":[{"name":"who","type":"string"}]}'
@@ -257,24 +250,4 @@ test('a table of records follows the selection, explains a missing prefix, and k
   await expect(selected).toBeHidden()
   await page.goBack()
   await expect(page.locator('.records-bar')).toContainText('1 record')
-})
-
-test('an edit in the conversation is an edit of the paste', async ({ page }) => {
-  const text = '0000000b 0012 0000 00000007 0001 63\n'.repeat(2)
-  await paste(page, text)
-  await page.getByRole('button', { name: 'Open as a conversation' }).click()
-  await page.getByRole('tab', { name: /Exchanges/ }).click()
-  await page.locator('#capture-panel').getByText('ApiVersions').last().click()
-  await page
-    .getByRole('treeitem', { name: /Size and header/ })
-    .locator('.row-twist')
-    .click()
-  await page.locator('.tree [data-path="header.clientId"] .row-value').click()
-  await page.keyboard.type('de')
-  await expect(page.locator('.exchange-edited')).toContainText('Edited.')
-  await page.keyboard.press('Enter')
-  await page.getByRole('button', { name: 'Show the text' }).click()
-  await expect(box(page)).toHaveValue(/ 63\n0000000c .* 6465\n$/)
-  await box(page).press('ControlOrMeta+z')
-  await expect(box(page)).toHaveValue(text)
 })

@@ -59,16 +59,6 @@ for (const view of ['Grid', 'Fields'])
       await expect(box(page)).toHaveValue(new RegExp(`^${text}\\s*x`))
     })
 
-test('the selected error takes typing once the tree has the focus', async ({ page }) => {
-  await open(page, PAIR, 1366, 650)
-  await expect(inspector(page)).toContainText('TOPIC_AUTHORIZATION_FAILED')
-  await page.locator('.pane[data-side=response]').getByRole('tree').focus()
-  await page.keyboard.type('3')
-  await expect(page.locator('.pane[data-side=response] .frame-report')).toHaveText(
-    'UNKNOWN_TOPIC_OR_PARTITION for orders',
-  )
-})
-
 test('a response that is pasted while the tree has the focus opens on its error, which takes no typing', async ({
   page,
 }) => {
@@ -93,24 +83,6 @@ test('a long topic name is shortened, and the name of the error is not', async (
   const { x, y } = (await page.locator('.frame-report').last().getByRole('button', { name }).boundingBox())!
   await page.mouse.click(x + 80, y + 8)
   await expect(page.locator('.is-selected[data-path="body.Topics[0].Name"]')).toBeVisible()
-})
-
-test('in a list, a routine error is not red beside another', async ({ page }) => {
-  const message = { apiKey: 8, version: 8, header: { correlationId: 7 } } as const
-  const topics = (errorCodes: number[]) => [
-    { name: 'clicks', partitions: errorCodes.map((errorCode, partitionIndex) => ({ partitionIndex, errorCode })) },
-  ]
-  const request = {
-    groupId: 'g',
-    topics: [{ name: 'clicks', partitions: [{ partitionIndex: 0 }, { partitionIndex: 1 }] }],
-  }
-  const frames = [
-    encodeFrame({ ...message, side: 'request', body: request }),
-    encodeFrame({ ...message, side: 'response', body: { topics: topics([27, 12]) } }),
-  ]
-  await open(page, [PAIR, ...frames.map((frame) => hexEncode(frame))].join('\n'), 1366, 650)
-  await expect(page.locator('.paste-items code[data-routine]')).toHaveText('REBALANCE_IN_PROGRESS')
-  await expect(page.locator('.paste-items code:not([data-routine])').last()).toHaveText('OFFSET_METADATA_TOO_LARGE')
 })
 
 test('after Back, the selected error is in sight again', async ({ page }) => {

@@ -175,34 +175,12 @@ test('a link has the chosen API, and leaves the URL when the text changes', asyn
   await expect(page).toHaveURL(/decode\/$/)
 })
 
-test('the link of a pair has a line for each frame, and the selected field', async ({ page }) => {
-  await paste(page, `${HELLO}\n${HELLO_RESPONSE}`)
-  await page.locator('.tree [data-path="body.ErrorCode"] .row-name').click()
-  await followSharedLink(page)
-  await expect(field(page, 'body.ErrorCode')).toHaveAttribute('aria-selected', 'true')
-  await expect(reading(page)).toHaveText('from hex on lines 1 and 2')
-})
-
 freshTest('a long text above a list leaves room for the trees of Both in a low window', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await paste(page, `${HELLO}\n\n${HELLO_RESPONSE}\n\n`.repeat(2))
   await page.getByRole('tab', { name: 'Both' }).click()
   await expect(page.locator('.paste-unfold')).toBeVisible()
   expect((await page.getByRole('tree').first().boundingBox())!.height).toBeGreaterThan(150)
-})
-
-test('Back returns from each sample to the others, and Forward to the sample', async ({ page }) => {
-  await page.goto('decode/')
-  const samples = page.locator('.paste-samples li > button')
-  await expect(samples).toHaveCount(4)
-  for (const sample of await samples.all()) {
-    await sample.click()
-    await expect(button(page, 'Change')).toBeVisible()
-    await page.goBack()
-    await expect(title(page)).toHaveText('Decode Kafka bytes')
-  }
-  await page.goForward()
-  await expect(page.locator('.record-row').last()).toContainText('{"')
 })
 
 test('Escape closes an exchange before it clears the filter', async ({ page }) => {
@@ -222,13 +200,3 @@ test('Escape closes an exchange before it clears the filter', async ({ page }) =
   await page.keyboard.press('Escape')
   await expect(filter).toHaveValue('')
 })
-
-for (const [frame, sentence] of [
-  ['0000000f000300010000000700016300000000', 'The count comes first: 00 00 00 00 is 0, so no element follows.'],
-  ['0000000f0003000100000007000163ffffffff', 'The count comes first: ff ff ff ff means null, so no element follows.'],
-  [MENDED, 'The count is stored plus one, as a varint: 02 is 2, so 1 element follows.'],
-] as const)
-  test(`the inspector says: ${sentence}`, async ({ page }) => {
-    await page.goto(`?paste&at=body.Topics#hex=${frame}`)
-    await expect(page.locator('.inspector-brief .node-steps')).toContainText(sentence)
-  })

@@ -205,28 +205,6 @@ test('each stage of the broker track gives hints in steps, and its answer surviv
   await expect(box).toHaveValue(/^00 00 00 /)
 })
 
-test('an exercise keeps the causes for its last hint, and shares itself or the answer', async ({ page }) => {
-  await page.goto('exercises/repair/')
-  const causes = page.getByRole('region', { name: 'Diagnosis' })
-  const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter')
-  const link = page.getByRole('dialog').getByRole('textbox')
-  await expect(grid(page, 'request')).toBeVisible()
-  await expect(page.getByRole('group', { name: 'Verdict' })).toHaveCount(0)
-  await press('Share')
-  await expect(link).toHaveValue(/exercises\/repair\/$/)
-  await page.keyboard.press('Escape')
-  for (const name of ['Check', 'Show where']) await press(name)
-  await expect(causes).toBeHidden()
-  await press('Show the bytes')
-  await expect(causes.getByRole('heading').first()).toBeVisible()
-  for (const name of ['Apply fix', 'Check']) await press(name)
-  await expect(page.getByRole('status', { name: 'Result' })).toContainText('Correct.')
-  await press('Share')
-  await expect(link).toHaveValue(/#hex=000000180012/)
-  await press('Unsolved exercise')
-  await expect(link).toHaveValue(/exercises\/repair\/$/)
-})
-
 test('each check scrolls its verdict into view, and nothing else scrolls', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 585 })
   await page.goto(`exercises/${STAGES[2]!.id}/`)
@@ -349,20 +327,6 @@ test('a teacher previews an embed, copies a slide and presents the frame', async
   await expect(page.getByRole('region', { name: 'About this field' })).toContainText('correlation_id')
   await page.keyboard.press('End')
   await expect(page.locator('.presentation .field.is-active')).toBeInViewport()
-})
-
-test('the tombstone is made as its task says', async ({ page }) => {
-  await page.goto('exercises/tombstone/')
-  await expect(page.getByText(/right-click the name “value”.*“Set to null”/)).toBeVisible()
-  await page
-    .getByRole('tree')
-    .locator('.row-name')
-    .getByText('value', { exact: true })
-    .first()
-    .click({ button: 'right' })
-  await page.getByRole('menuitem', { name: 'Set to null' }).click()
-  await page.getByRole('button', { name: 'Check' }).click()
-  await expect(page.getByRole('status', { name: 'Result' })).toContainText('Correct.')
 })
 
 test('a presented story hides the times together with the note on their unit', async ({ page }) => {

@@ -85,17 +85,6 @@ test('by keyboard, J and K go through the story', async ({ page }) => {
   await expect(exchanges.nth(1)).toHaveAttribute('aria-expanded', 'false')
 })
 
-test('J belongs to a menu while that is open', async ({ page }) => {
-  await page.goto('learn/connection/')
-  await page.getByRole('button', { name: 'Open all' }).click()
-  await page.getByRole('button', { name: 'Close all' }).click()
-  await page.getByRole('button', { name: 'Docs' }).click()
-  await expect(page.getByRole('menu')).toBeVisible()
-  await page.keyboard.press('j')
-  await expect(page.getByRole('menu')).toBeVisible()
-  await expect(page.locator('.connection-exchanges > li[data-open]')).toHaveCount(0)
-})
-
 test('J goes on from the exchange that the reader has scrolled to', async ({ page }) => {
   await page.goto('learn/connection/')
   await page.getByRole('button', { name: 'Open all' }).click()

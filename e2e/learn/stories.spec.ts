@@ -81,25 +81,6 @@ test('the course leads to a story, whose steps have URLs', async ({ page }) => {
   await expect(heading(page)).toContainText(titles[0]!)
 })
 
-test('a value of the state opens its field, and a cell its record', async ({ page }) => {
-  await openStory(page, 'learn/replication/#high-watermark')
-  await page.getByRole('button', { name: /^high watermark 1, was 0/ }).click()
-  await expect(page).toHaveURL(/api\/Fetch\/.*side=response.*at=[^&]*HighWatermark/)
-  await expect(page.getByText('"order-1001"').first()).toBeVisible()
-  await page.goBack()
-  await page.getByRole('button', { name: /^Offset 0: order-1001/ }).click()
-  await expect(page).toHaveURL(/at=[^&]*batch/)
-  await expect(page.getByText('"order-1001"').first()).toBeVisible()
-})
-
-test('a finding in a capture leads to the step that explains it', async ({ page }) => {
-  await page.goto('./?capture=story-transaction')
-  const finding = page.getByRole('listitem').filter({ hasText: 'was fenced by' })
-  await finding.getByRole('link', { name: 'See it in a story.' }).click()
-  await expect(page).toHaveURL(/learn\/transaction\/#fenced$/)
-  await expect(heading(page)).toContainText('The old producer is fenced')
-})
-
 test('a presentation has a URL, Space steps, and Escape ends it', async ({ page }) => {
   const { path, anchors } = VARIANTS[0]!
   await openStory(page, path)

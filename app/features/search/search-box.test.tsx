@@ -1,6 +1,7 @@
 import { act, screen, waitFor } from '@testing-library/react'
 import { beforeAll, expect, test } from 'vitest'
 import { PAGES } from '../../page-table.tsx'
+import { expectToContain } from '../../testing/expect-text.ts'
 import { clickAndLoad, renderApp, row } from '../../testing/render-app.tsx'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
@@ -75,4 +76,10 @@ test('a lesson is found by its topic', async () => {
   await search('rebalance')
   await clickAndLoad(await findOption(/^What happens when a second consumer joins\? Eager(?!,)/))
   await expectHeading('What happens when a second consumer joins?')
+})
+
+test('a message without a code leads to its answer', async () => {
+  await search('dial tcp 10.0.0.7:9093: connect: connection refused')
+  await clickAndLoad(await findOption(/Connection refused/))
+  await expectToContain('.error-answer', 'advertised.listeners')
 })

@@ -1,7 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { readCourseProgress } from '../../features/course/progress.ts'
-import { hex, renderApp } from '../../testing/render-app.tsx'
+import { find, findAll, hex, renderApp } from '../../testing/render-app.tsx'
 import { unitsOfKind } from '../../text/course.ts'
 
 const countOpen = (): number => document.querySelectorAll('.connection-exchanges > li[data-open]').length
@@ -12,6 +12,17 @@ test('all exchanges open and close together', async () => {
   await user.click(await screen.findByText('Open all'))
   expect(countOpen()).toBe(7)
   await user.click(screen.getByText('Close all'))
+  expect(countOpen()).toBe(0)
+})
+
+test('J belongs to a menu while that is open', async () => {
+  const user = await renderApp('learn/connection/')
+  await user.click(await screen.findByText('Open all'))
+  await user.click(screen.getByText('Close all'))
+  await user.click(within(find('.topbar')).getByRole('button', { name: 'Docs' }))
+  await waitFor(() => find('[role=menu]'))
+  await user.keyboard('j')
+  expect(findAll('[role=menu]')).toHaveLength(1)
   expect(countOpen()).toBe(0)
 })
 

@@ -1,6 +1,7 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { selectionStore } from '../../document/selection.ts'
+import { expectToContain } from '../../testing/expect-text.ts'
 import { clickAndLoad, find, findAll, hex, renderApp, valuesMenu } from '../../testing/render-app.tsx'
 
 async function openStep() {
@@ -19,6 +20,18 @@ it('"Open the whole frame" brings request and response, with the field of the st
   await waitFor(() => expect([hex('request'), hex('response')]).toEqual(recorded))
   await waitFor(() => expect(selectionStore.getState().selected?.path).toMatch(/^body\.Assignments\[0\]/))
   expect(valuesMenu().getAttribute('aria-label')).toBe('Values: yours')
+})
+
+it('a value of the state opens its field, and a cell its record', async () => {
+  const user = await renderApp('learn/replication/#high-watermark')
+  const open = async (name: RegExp, url: RegExp): Promise<void> => {
+    await user.click(await waitFor(() => within(find('#high-watermark.is-current')).getByRole('button', { name })))
+    await waitFor(() => expect(location.href).toMatch(url))
+    await expectToContain('.pane.is-current .tree', '"order-1001"')
+  }
+  await open(/^high watermark 1, was 0/, /api\/Fetch\/.*side=response.*at=[^&]*HighWatermark/)
+  act(() => history.back())
+  await open(/^Offset 0: order-1001/, /at=[^&]*batch/)
 })
 
 it('links to APIs open their examples', async () => {

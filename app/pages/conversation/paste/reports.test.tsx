@@ -3,7 +3,9 @@ import { expect, it, vi } from 'vitest'
 import { exampleFrame, getApi, hexEncode, type Side } from '../../../../codec/index.ts'
 import { failedExample } from '../../../../codec/testdata/failed-example.ts'
 import { selectionStore } from '../../../document/selection.ts'
-import { shownPaste, find, findAll, renderApp, row, textOf, type } from '../../../testing/render-app.tsx'
+import { press } from '../../../testing/controls.ts'
+import { expectTexts, expectToContain } from '../../../testing/expect-text.ts'
+import { shownPaste, find, findAll, inspector, renderApp, row, textOf, type } from '../../../testing/render-app.tsx'
 import { messageStore } from '../../../ui/messages.ts'
 
 const REQUEST = '0000001c000300090000000100046d696e650002076f72646572730001000000'
@@ -144,4 +146,11 @@ it('announces the API and the cause of a broken paste, and reports none of its v
   expect([announced(), lines()]).toEqual(['Metadata v12 request. Tag buffer missing in the header.', []])
   const fix = within(verdict()).getByRole('button', { name: 'Apply fix' })
   expect(fix.getAttribute('aria-description')).toBe('Tag buffer missing in the header.')
+})
+
+it('lets the selected error take typing once the tree has the focus', async () => {
+  const user = await paste(PAIR, 1366, 650)
+  await expectToContain(inspector, 'TOPIC_AUTHORIZATION_FAILED')
+  await press(user, find('.pane[data-side=response] [role=tree]'), '3')
+  await expectTexts('.pane[data-side=response] .frame-report', 'UNKNOWN_TOPIC_OR_PARTITION for orders')
 })
