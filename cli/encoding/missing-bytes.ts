@@ -70,8 +70,8 @@ export function findMissingInListed(frame: LoggedDocument, { complete, gaps }: J
   if (frame.lacksSchema === true)
     return isMarked || frame.lacksSize !== true ? 'it is shorter than its size' : undefined
   const layout = decodeLogged(frame)
-  // A list calls a pasted frame complete, whatever its size says.
-  if (!isMarked) return isCut(layout) ? ENDS_EARLY : undefined
+  if (!isMarked && frame.lacksSize === true) return isCut(layout) ? ENDS_EARLY : undefined
+  // A list calls a pasted frame complete, whatever its size says. Read as another API, its end is not missed.
   const hasOnlyWrongSize = !isCut(layout) && layout.problems.every(({ path }) => path === 'size')
   return hasOnlyWrongSize ? undefined : ENDS_EARLY
 }

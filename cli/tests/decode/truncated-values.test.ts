@@ -165,6 +165,16 @@ describe('a Produce request that ends early', () => {
     expect((await runWith(['decode'], '000000f5 0000 0003 00000000 000a 7361')).out).toMatch(/^Could be /)
   })
 
+  it('is not surely a broken body, if its zeros can be the key and version of Produce v0', async () => {
+    const options = ['--api', 'Produce', '--version', '0', '--side', 'request']
+    expect((await runWith(['decode', ...options], '000000aa 0000 0000 000000')).out).toMatch(/^Could be /)
+  })
+
+  it('is not encoded from a list that guessed another API for it', async () => {
+    const { out: line } = await runWith(['frames', '-f', 'jsonl'], '0000007f 0000 000d 00000004 0009 666f722d73686172')
+    expect(await runWith(['encode', '--layout', 'header+body'], line)).toMatchObject({ status: 1, out: '' })
+  })
+
   it('has no null Records if it ends before their length', async () => {
     const header = '00000087 0000 0007 00000011 000d 6b61666b616a732d61646d696e'
     const body = '0008 74782d6b6a732d31 ffff 00007530 00000001 0002 6131 00000001 00000002'

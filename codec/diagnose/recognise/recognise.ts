@@ -118,14 +118,18 @@ function asStated(bytes: Uint8Array, chosen: Chosen): Recognised | undefined {
 /** From the size to the length of the client id. */
 const REQUEST_HEAD_BYTES = 14
 
+/** Whether the four bytes after a size are the key and version of the chosen request. */
+const hasChosenKeyAfterSize = (bytes: Uint8Array, { side, apiKey = 0, version }: Chosen): boolean =>
+  side !== 'response' && version !== undefined && bytes.length >= 8 && int32At(bytes, 4) === ((apiKey << 16) | version)
+
 /** Whether a size is followed by the chosen API and version, and the bytes end too early for a client id to confirm that. */
-function endsInChosenHeader(bytes: Uint8Array, { format, side, apiKey = 0, version }: Chosen): boolean {
-  if (format !== undefined || side === 'response' || version === undefined || bytes.length < 8) return false
-  const [size, named] = [int32At(bytes, 0), int32At(bytes, 4)]
+function endsInChosenHeader(bytes: Uint8Array, chosen: Chosen): boolean {
+  if (chosen.format !== undefined || !hasChosenKeyAfterSize(bytes, chosen)) return false
+  const size = int32At(bytes, 0)
   const headerEnd = REQUEST_HEAD_BYTES + (bytes.length < REQUEST_HEAD_BYTES ? 1 : int16At(bytes, 12))
   const isTruncated = bytes.length < headerEnd && headerEnd - 4 <= size && size <= MAX_FRAME_BYTES
   // Zeros begin too many bodies to name Produce v0.
-  return isTruncated && named !== 0 && named === ((apiKey << 16) | version)
+  return isTruncated && int32At(bytes, 4) !== 0
 }
 
 /** So few bytes fit dozens of structures. */
@@ -260,8 +264,10 @@ function isSettledByBytes(accepted: FrameSpec, { bytes, chosen, candidates, odd 
 }
 
 /** Bytes that fit only as a truncated body may as well be a truncated frame with its size. */
-const mayHaveSize = (spec: FrameSpec, { chosen, candidates }: Ranking): boolean =>
-  namesMessage(chosen) && candidates[0]?.clean === false && !hasSize(spec) && candidates.some(({ nearly }) => nearly)
+function mayHaveSize(spec: FrameSpec, { bytes, chosen, candidates }: Ranking): boolean {
+  const isBrokenWithoutSize = namesMessage(chosen) && candidates[0]?.clean === false && !hasSize(spec)
+  return isBrokenWithoutSize && (candidates.some(({ nearly }) => nearly) || hasChosenKeyAfterSize(bytes, chosen))
+}
 
 function withValue(bytes: Uint8Array, others: readonly Candidate[], value: Candidate): readonly Candidate[] {
   if ((others[0]?.named && value.score <= PROVEN_VALUE) || (sizeIsRight(bytes) && value.score < 0)) return others
