@@ -12,6 +12,18 @@ const sum = (value: string | number): string => (typeof value === 'number' ? `0x
 /** Vendors number their own APIs far above Kafka's. */
 const MIN_VENDOR_KEY = 256
 
+function explainUnrecognised(lacking: string | number, length: string | number): Wording {
+  if (lacking === 'its start')
+    return 'begins inside a frame or batch whose start is omitted, so these bytes cannot be decoded. Paste the missing rows too'
+  if (lacking === 'a batch')
+    return `has ${bytes(length)} outside the complete batches. They can be other fields of a frame, or part of another batch`
+  const fault =
+    length === ''
+      ? 'is not recognised as a frame, a record batch or a value with a schema id'
+      : `has only ${bytes(length)}, and is too short to tell what it is`
+  return `${fault}. If it is a record's key or value, add its schema. If it is part of a frame, choose its API and version`
+}
+
 function explainPartialBatch(text: string, { severity, path, inPartialField }: Problem): Wording {
   if (inPartialField) return `${text}. The input has only a part of its records field`
   if (severity !== 'info') return [text, 'Check its batchLength, and whether the records are complete']
@@ -153,12 +165,7 @@ const PREDICATES = {
     `is an Avro container file ("Obj" 01), with its own schema and blocks of records. ${e === '' ? '' : `${e} `}${a === '' ? '' : `They cannot be read: ${String(a).replace(/\.$/, '')}. `}Kafka deserializers expect a single record. Read it with a file reader such as DataFileReader, or produce it without the container`,
   'kafka-json': (e, a) =>
     `is JSON with the fields of ${e}${a === 0 ? '' : ` and of ${a} more ${a === 1 ? 'message' : 'messages'}`}. To get its bytes, encode it on the page or with wirescope encode`,
-  'not-recognised': (e, a) =>
-    e === 'its start'
-      ? 'begins inside a frame or batch whose start is omitted, so these bytes cannot be decoded. Paste the missing rows too'
-      : e === 'a batch'
-        ? `has ${bytes(a)} outside the complete batches. They can be other fields of a frame, or part of another batch`
-        : `${a === '' ? 'is not recognised as a frame, a record batch or a value with a schema id' : `has only ${bytes(a)}, and is too short to tell what it is`}. If it is a record's key or value, add its schema. If it is part of a frame, choose its API and version`,
+  'not-recognised': explainUnrecognised,
 } satisfies Partial<Record<ProblemCode, Sentence>>
 
 /** Sentences that follow the path after a colon. Most have their own subject. */

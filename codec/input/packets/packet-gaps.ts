@@ -7,7 +7,10 @@ import type { InputChunk } from '../model/parsed-input.ts'
 const IPV6_HEADER = 40
 const TCP = 6
 
-/** One packet for the bytes before each gap, and one for those after the last. Each has a copy of the headers, and a hole at its end if the text omits what follows. */
+/**
+ * One packet for the bytes before each gap, and one for those after the last. Each has a copy of the headers, and a hole
+ * at its end if the text omits what follows.
+ */
 export function splitPacketAtGaps(packet: InputChunk, link: number): InputChunk[] {
   const { bytes, spans = [] } = packet
   const gaps = packet.holes.filter(({ at }) => at > 0 && at < bytes.length)
