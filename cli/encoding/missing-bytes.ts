@@ -61,7 +61,10 @@ export function findMissingInDecoded(document: BodyDocument): string | undefined
 }
 
 /** The same for a line of `frames`, which has the bytes on both sides of its gaps. */
-export function findMissingInListed(frame: LoggedDocument, { complete, gaps }: JsonObject): string | undefined {
+export function findMissingInListed(
+  frame: LoggedDocument,
+  { complete, gaps, confidence }: JsonObject,
+): string | undefined {
   const [gap] = Array.isArray(gaps) ? (gaps as unknown[]).filter(isObject) : []
   if (gap) return describeGap(gap.at, gap.length)
   const isMarked = complete === false
@@ -70,8 +73,9 @@ export function findMissingInListed(frame: LoggedDocument, { complete, gaps }: J
   if (frame.lacksSchema === true)
     return isMarked || frame.lacksSize !== true ? 'it is shorter than its size' : undefined
   const layout = decodeLogged(frame)
-  if (!isMarked && frame.lacksSize === true) return isCut(layout) ? ENDS_EARLY : undefined
-  // A list calls a pasted frame complete, whatever its size says. Read as another API, its end is not missed.
+  // A list calls a pasted frame complete, whatever its size says. Read as another API, it need not lack its end.
+  const hasDoubtfulEnd = isMarked || (confidence === 'could be' && frame.lacksSize !== true)
+  if (!hasDoubtfulEnd) return isCut(layout) ? ENDS_EARLY : undefined
   const hasOnlyWrongSize = !isCut(layout) && layout.problems.every(({ path }) => path === 'size')
   return hasOnlyWrongSize ? undefined : ENDS_EARLY
 }

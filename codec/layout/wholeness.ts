@@ -34,15 +34,15 @@ export function findUnfinishedRows(layout: Layout): ReadonlySet<number> {
 export function lacksEnd(tape: Tape, row: number): boolean {
   const { role } = tape.shape(row)
   const end = tape.subtreeEnd(row)
-  if (role === 'recordHeader') return !listChildren(tape, row).some((child) => tape.shape(child).name === 'value')
+  if (role === 'recordHeader') return !hasChild(tape, row, 'value')
   if (!SIZED_ROLES.has(role)) return findPartialContent(tape, row) !== undefined
   const length = row + (role === 'record' ? 1 : 2)
   const hasLength = length < end && tape.shape(length).role === 'measure'
   return !hasLength || Number(readValue(tape, length)) > tape.end(row) - tape.end(length)
 }
 
-function listChildren(tape: Tape, row: number): number[] {
-  const rows: number[] = []
-  for (let child = row + 1; child < tape.subtreeEnd(row); child = tape.subtreeEnd(child)) rows.push(child)
-  return rows
+function hasChild(tape: Tape, row: number, name: string): boolean {
+  for (let child = row + 1; child < tape.subtreeEnd(row); child = tape.subtreeEnd(child))
+    if (tape.shape(child).name === name) return true
+  return false
 }

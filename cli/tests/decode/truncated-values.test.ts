@@ -175,6 +175,12 @@ describe('a Produce request that ends early', () => {
     expect(await runWith(['encode', '--layout', 'header+body'], line)).toMatchObject({ status: 1, out: '' })
   })
 
+  it('is not confused with a whole one that has too large a size and an unknown tag', async () => {
+    const hex = '0000001a 0000 0009 00000004 0001 61 00 00 ffff 00007530 01 01 07 01 2a'.replaceAll(' ', '')
+    const { out: line } = await runWith(['frames', '-f', 'jsonl'], hex)
+    expect(await runWith(['encode'], line)).toMatchObject({ status: 0, out: expect.stringContaining(hex) as string })
+  })
+
   it('has no null Records if it ends before their length', async () => {
     const header = '00000087 0000 0007 00000011 000d 6b61666b616a732d61646d696e'
     const body = '0008 74782d6b6a732d31 ffff 00007530 00000001 0002 6131 00000001 00000002'

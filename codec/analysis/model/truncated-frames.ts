@@ -1,4 +1,5 @@
 /** The times of frames whose content is not all known, because of a snap length or a lost packet. */
+import { bisect } from '../../bytes/bisect.ts'
 import type { ClusterModel } from './model.ts'
 import type { Client } from './parties.ts'
 
@@ -13,19 +14,10 @@ export class TruncatedFrames {
   }
 
   hasAny(from: number, to: number, matters: (apiKey: number) => boolean): boolean {
-    const isWithin = (times: readonly number[]): boolean => (times[countBefore(times, from)] ?? NaN) <= to
+    const isWithin = (times: readonly number[]): boolean =>
+      (times[bisect(0, times.length, (i) => times[i]! < from)] ?? NaN) <= to
     return [...this.#times].some(([apiKey, times]) => matters(apiKey) && isWithin(times))
   }
-}
-
-function countBefore(times: readonly number[], time: number): number {
-  let [low, high] = [0, times.length]
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (times[middle]! < time) low = middle + 1
-    else high = middle
-  }
-  return low
 }
 
 /** By client; undefined for those of all clients. A frame that ends with its connection has reached nobody. */
