@@ -15,6 +15,8 @@ const MIN_ANSWER_LENGTH = 3
 const BYTES_IN_DIAGRAM_ROW = 4
 /** A checksum, the first bytes of binary data, or a UUID. */
 const HEX_VALUE = /^(?:0x[\da-f]+|[\da-f]{2}(?: [\da-f]{2})*(?= …|$)|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})/
+/** What follows `3 of 44 bytes`, if the start of a truncated value is no text. */
+const HEX_START = /(?<=^[^:]*): [\da-f]{2} .*/
 
 const wordsOf = (text: string): string =>
   ` ${
@@ -101,6 +103,7 @@ function valueOnSheet(layout: Layout, part: ShownPart, blank: readonly Blank[], 
   if (blank.includes('values')) return isMasked(part) ? MASK : ''
   const value = blank.includes('names') ? withoutNames(layout, part, answers) : part.value
   if (!blank.includes('bytes')) return value
+  if (layout.shape(part.row).startOf) return value.replace(HEX_START, '')
   const hex = findHex(layout, part)
   return hex === undefined ? value.replace(/^(null) \(stored as -?\d\)/, '$1') : value.replace(hex, toDecimal(hex))
 }

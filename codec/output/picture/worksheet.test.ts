@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import {
   decodeAs,
   decodeFrame,
+  encodeFrame,
   encodeRecords,
   type FrameSpec,
   getApi,
@@ -71,6 +72,16 @@ const fieldsOf = ({ layout, part }: Sheet) =>
   shownParts(layout, part ?? { start: 0, end: layout.bytes.length }, false).filter(({ isSummary }) => !isSummary)
 const law = (check: (sheet: Sheet, blank: Blank[]) => void) =>
   fc.assert(fc.property(anySheet, anyBlanks, check), { numRuns: sweep(1600, { quick: 25 }) })
+
+it.each([
+  [Uint8Array.of(0, 1, 0xfe, 0xff), /^3 of 4 bytes$/],
+  [utf8Encode('a: be me'), /^7 of 8 bytes: "a: be m"/],
+])('shows the start of a truncated value on a sheet without bytes only if it is text', (assignment, value) => {
+  const spec = { format: 'size+header+body', side: 'response', apiKey: 14, version: 3 } as const
+  const layout = decodeAs(encodeFrame({ ...spec, body: { assignment } }).subarray(0, -1), spec)
+  const picture = framePicture(layout, { look: 'fields', blank: ['bytes'] })
+  expect(listTexts(picture)).toContainEqual(expect.stringMatching(value))
+})
 
 describe('a worksheet of any frame', () => {
   it('has no name that is blank, outside the strings that the frame holds', () =>
