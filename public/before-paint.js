@@ -2,6 +2,8 @@
 // stored preferences and the URL, and style sheets read them. It also records clicks and keys until the page is
 // hydrated, and guards against the middle button's paste.
 ;(function () {
+  // 404.html requests this file at several depths, and at the root of a host, more than one of them exists.
+  if (document.stopRecording) return
   var root = document.documentElement
   // Only the page of an API has this attribute: whether its HTML shows Both with every field.
   var small = root.getAttribute('data-small')
