@@ -22,9 +22,26 @@ export function looksLikeSchema(text: string): boolean {
   if (!/^\s*[[{]/.test(head))
     return /^[ \t]*(?:(?:syntax|edition)\s*=\s*["'](?:proto|20)|(?:message|protocol)\s+\w+\s*\{)/m.test(head)
   return (
-    (/"type"\s*:\s*"(?:record|enum|fixed)"/.test(head) && /"(?:name|fields)"\s*:/.test(head)) ||
-    /"(?:schema|SchemaDefinition)"\s*:\s*"(?:[[{]|\\["n]|syntax|edition)|"schemaType"\s*:|"\$schema"\s*:\s*"[^"]*json-schema/.test(
-      head,
-    )
+    !isOtherJson(head) &&
+    ((/"type"\s*:\s*"(?:record|enum|fixed)"/.test(head) && /"(?:name|fields)"\s*:/.test(head)) ||
+      /"(?:schema|SchemaDefinition)"\s*:\s*"(?:\{|\[[\s\\{]|\\["n]|syntax|edition)|"schemaType"\s*:|"\$schema"\s*:\s*"[^"]*json-schema/.test(
+        head,
+      ))
   )
+}
+
+/** What a registry's response has beside its schema, if it does not say that it is one. */
+const RESPONSE_KEY = /^(?:schema|id|guid|version|references|metadata|ruleSet|ts|deleted)$/
+
+/** Whether it is sound JSON whose top is no schema, as that of a connector's config with a schema in it. */
+function isOtherJson(text: string): boolean {
+  try {
+    const [top] = [JSON.parse(text) as Record<string, unknown>].flat()
+    const { type, schema, subject, schemaType, $schema, SchemaDefinition } = top!
+    const isResponse = schema && (subject || schemaType || Object.keys(top!).every((key) => RESPONSE_KEY.test(key)))
+    const isAvro = typeof top === 'string' || /^(?:record|enum|fixed|array|map|\[object Object])/.test(String(type))
+    return !(isResponse || isAvro || $schema || SchemaDefinition)
+  } catch {
+    return false
+  }
 }
