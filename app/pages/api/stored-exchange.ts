@@ -1,5 +1,5 @@
 /** The editor's exchange as a stored document. */
-import { type ApiInfo, type Side, SIDES, sumOf } from '../../../codec/index.ts'
+import { type ApiInfo, getApi, type Side, SIDES, sumOf } from '../../../codec/index.ts'
 import type { DocumentSnapshot, Draft } from '../../document/autosave.ts'
 import type { Filling } from '../../document/examples.ts'
 import { MAX_URL_BYTES } from '../../document/link-fragment.ts'
@@ -103,7 +103,7 @@ function showStored(
   const { formatVersion, version = NaN, ...rest } = (content ?? {}) as Partial<StoredExchange>
   const isWhole =
     version >= api.versions.lo && version <= api.versions.hi && SIDES.every((side) => isStoredFrame(rest[side]))
-  if (!isWhole || !info.href.startsWith(`api/${api.name}/`)) return 'failed'
+  if (!isWhole || getApi(info.href.split('/')[1] ?? '')?.apiKey !== api.apiKey) return 'failed'
   if (formatVersion !== undefined)
     return (formatVersion as number) > FORMAT_VERSION ? 'failed' : load(exchange, content as StoredExchange)
   const old = content as OldExchange
