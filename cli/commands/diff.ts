@@ -7,6 +7,7 @@ import {
   type MessageSchema,
   type Side,
   visibleJson,
+  visibleText,
 } from '../../codec/index.ts'
 import { choiceOption, findMessages, sideOption, toInteger } from '../process/arguments.ts'
 import { type Arguments, type Command, EXIT, UsageError } from '../process/command.ts'
@@ -85,11 +86,13 @@ function compare(schema: MessageSchema, texts: readonly [string, string]): Compa
   const api = isFrame && schema.apiKey !== undefined ? getApi(schema.apiKey) : undefined
   const header = (version: number): number | null => (api ? headerVersionOf(api, schema.type as Side, version) : null)
   const changes = changesBetween(schema, from, to)
-  return { name: schema.name, from, to, headerFrom: header(from), headerTo: header(to), changes }
+  return { name: schema.draftName ?? schema.name, from, to, headerFrom: header(from), headerTo: header(to), changes }
 }
 
 function formatComparison({ name, from, to, headerFrom, headerTo, changes }: Comparison): string {
-  const lines = changes.map((change) => `  ${formatChange(change)}${change.wire ? '' : ' (the bytes do not change)'}`)
+  const lines = changes.map(
+    (change) => `  ${visibleText(formatChange(change))}${change.wire ? '' : ' (the bytes do not change)'}`,
+  )
   if (headerFrom !== headerTo) lines.unshift(`  header: v${headerFrom ?? 0} to v${headerTo ?? 0}`)
   return `${name} v${from} to v${to}\n${lines.length === 0 ? '  nothing' : lines.join('\n')}\n`
 }

@@ -14,7 +14,9 @@ import {
   schemaToJson,
   toKafkaJson,
   type VersionRange,
+  unique,
   visibleJson,
+  visibleJsonText,
   type Descriptions,
   visibleText,
 } from '../../codec/index.ts'
@@ -92,7 +94,7 @@ async function schema(args: Arguments, io: Io): Promise<number> {
 }
 
 const schemaText = (message: MessageSchema, descriptions: Descriptions | undefined): string =>
-  schemaToJson(message, descriptions && ((path) => descriptions.field(message.name, path)))
+  visibleJsonText(schemaToJson(message, descriptions && ((path) => descriptions.field(message.name, path))))
 
 /** The schema with only the fields of the version. */
 function schemaAtVersion(message: MessageSchema, version: number): MessageSchema {
@@ -112,9 +114,13 @@ function schemaAtVersion(message: MessageSchema, version: number): MessageSchema
 /** APIs with their keys and versions, then all other structures. */
 function listText(): string {
   const versions = (range: VersionRange): string => (range === null ? 'none' : formatVersions(range))
-  const apis = listKnownApis().map(({ apiKey, name, versions: all, flexible, files }): [string, string] => [
+  const apis = listKnownApis().map(({ apiKey, name, draft, versions: all, flexible, files }): [string, string] => [
     String(apiKey).padStart(3),
-    `${name.padEnd(34)} ${versions(all).padEnd(6)} flexible ${versions(flexible)}${files ? `  ${visibleText(files.map((file) => file.name).join(', '))}` : ''}`,
+    `${unique([name, draft?.name ?? name])
+      .join(', ')
+      .padEnd(
+        34,
+      )} ${versions(all).padEnd(6)} flexible ${versions(flexible)}${files ? `  ${visibleText(files.map((file) => file.name).join(', '))}` : ''}`,
   ])
   const others = listMessages()
     .filter(({ type }) => type !== 'request' && type !== 'response')

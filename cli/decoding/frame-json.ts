@@ -12,6 +12,7 @@ import {
   formatForeign,
   formatProblem,
   DEPENDS_ON_READING,
+  apiName,
   getApi,
   hexEncode,
   isGuessedRecord,
@@ -81,7 +82,7 @@ function describeFrame(
   return {
     side: side ?? null,
     apiKey: apiKey ?? null,
-    apiName: (apiKey !== undefined ? getApi(apiKey)?.name : schema?.name) ?? null,
+    apiName: (apiKey !== undefined ? getApi(apiKey) && apiName(apiKey, version) : schema?.name) ?? null,
     version: version ?? null,
     headerVersion: hasHeader ? (headerVersion ?? null) : null,
     ...(schema?.own && { schemaFile: schema.own.file }),

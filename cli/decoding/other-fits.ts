@@ -2,6 +2,7 @@
 import type { Candidate, FrameSpec } from '../../codec/index.ts'
 import {
   getApi,
+  namesAt,
   groupCandidates,
   isOfMessage,
   isPart,
@@ -77,7 +78,7 @@ export function nameOf(
     return apiKey === undefined
       ? `${side ?? 'frame'} of an unknown API`
       : `${side ?? 'frame'} with the unknown API key ${apiKey}`
-  const named = `${api.name} ${side ?? 'frame'} ${versions}`.trimEnd()
+  const named = `${namesAt(api, version).name} ${side ?? 'frame'} ${versions}`.trimEnd()
   if (isPart({ format })) return `${labelOfFormat(format)} of ${named}`
   return format === 'body' ? `body of ${named}` : named
 }

@@ -15,6 +15,7 @@ import {
   isMasked,
   listMessages,
   messageOf,
+  namesAt,
 } from '../../codec/index.ts'
 import { findApi, checkVersion } from '../process/arguments.ts'
 import { UsageError } from '../process/command.ts'
@@ -64,7 +65,7 @@ export function encodeDocument(document: BodyDocument, options: EncodeOptions): 
   const body = fromKafkaJson(message, version, document.body)
   const frame = encodeFrame({ side, apiKey: api.apiKey, version, header: headerOf(document, options, side), body })
   const { layout = 'size+header+body' } = options
-  const name = `${message.name} v${version}`
+  const name = `${namesAt(api, version)[side]} v${version}`
   const decode = (): Layout => decodeFrame(frame, { side, apiKey: api.apiKey, version })
   const described = { name, notes, decode, isMasked: wasMasked(frame, decode) }
   if (layout === 'body') return { ...described, bytes: encodeMessage(message, version, body) }

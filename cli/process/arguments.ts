@@ -102,8 +102,8 @@ export function findApi(name: string): { readonly api: ApiInfo; readonly side?: 
   const api = getApi(/^\d+$/.test(name) ? Number(name) : name)
   if (!api) throw new UsageError(`there is no API "${name}"${suggestion(name)}`)
   const lower = name.toLowerCase()
-  if (lower === api.request.toLowerCase()) return { api, side: 'request' }
-  return lower === api.response.toLowerCase() ? { api, side: 'response' } : { api }
+  const side = SIDES.find((one) => [api, api.draft].some((names) => names?.[one].toLowerCase() === lower))
+  return side ? { api, side } : { api }
 }
 
 /** Names that contain the text, or begin with the same letters. */

@@ -6,17 +6,17 @@ export async function useMessageSchemas(
   files: readonly SchemaFile[],
 ): Promise<UsedMessages & { readonly notes: string[] }> {
   if (files.length === 0) return { files, notes: [], hasBadFile: false, hasSoundFile: false }
-  const { compileMessages, describeUnmasked, describeUnused, describeUsed } = await loadMessageCompiler()
+  const { compileMessages, describeUnmasked, describeUnused, describeUsed, limitProblems } = await loadMessageCompiler()
   const compiled = compileMessages(files)
   const { catalog, used, unused, problems } = compiled
   setOwnCatalog(catalog)
   return {
     files: used.map(({ source }) => source),
     notes: [
-      ...formatSchemaProblems(problems),
       ...describeUsed(compiled),
-      describeUnmasked(used) ?? [],
       describeUnused(compiled) ?? [],
+      ...formatSchemaProblems(limitProblems(problems)),
+      describeUnmasked(used) ?? [],
     ].flat(),
     hasBadFile: problems.some(({ severity }) => severity === 'error'),
     hasSoundFile: used.length + unused.length > 0,

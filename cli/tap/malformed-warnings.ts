@@ -48,7 +48,7 @@ export class MalformedWarnings {
     const reaction = entriesOf(assessment, 'problem').find((one) => one.reaction)?.reaction
     const isHarmless = reaction?.kind === 'tolerated' && !assessment.isMisread
     return [
-      `${isHarmless ? 'Note' : 'Warning'}: ${sender} sent a malformed ${apiName(list.apiKey(index))} v${list.version(index)} ${side}.`,
+      `${isHarmless ? 'Note' : 'Warning'}: ${sender} sent a malformed ${apiName(list.apiKey(index), list.version(index))} v${list.version(index)} ${side}.`,
       findSwallowedExchange(list, index, layout) < 0 ? text : SWALLOWED_SIZE,
       ...(reaction ? [formatReaction(reaction, assessment.isMisread)] : []),
     ].join(' ')

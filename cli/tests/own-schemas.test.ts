@@ -46,10 +46,11 @@ it.each([
   expect(await run(...args, ...SCHEMAS)).toMatchObject({ status: 0, out: expect.stringContaining(text) as string })
 })
 
-it('says that the fields of an API that Kafka lacks are not masked', async () => {
+it('says which fields are not masked', async () => {
   const notesWith = async (...schemas: string[]) => (await run('diff', 'Heartbeat', '4', '5', ...schemas)).notes
   expect(await notesWith(...SCHEMAS)).toContain('The fields of ReserveSeats are never masked')
-  expect(await notesWith('--schemas', `${OWN_SCHEMAS}/draft`)).not.toContain('masked')
+  expect(await notesWith('--schemas', `${OWN_SCHEMAS}/draft`)).toMatch(/never masked.*: Heartbeat.Zone.\s*$/)
+  expect(await notesWith('--schemas', saved(changedFile('HeartbeatRequest', addTag)))).not.toContain('masked')
 })
 
 it('blames nobody for frames that fit only Kafka’s schema', async () => {

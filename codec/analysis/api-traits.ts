@@ -1,5 +1,6 @@
 /** What the analysis knows of each API, apart from its fields. A test requires a row for every API of the catalog. */
 import { getApi } from '../catalog/apis.ts'
+import { withCatalog } from '../catalog/own-catalog.ts'
 import { API } from '../catalog/api-keys.ts'
 
 export interface ApiTraits {
@@ -159,7 +160,8 @@ const byKey: (typeof NO_TRAITS | undefined)[] = []
 export function traitsOf(apiKey: number): typeof NO_TRAITS {
   const known = apiKey < 0 ? NO_TRAITS : byKey[apiKey]
   if (known) return known
-  const api = getApi(apiKey)
+  // A draft can have another name for the key.
+  const api = withCatalog(undefined, () => getApi(apiKey))
   return api ? (byKey[apiKey] = { ...NO_TRAITS, ...API_TRAITS[api.name] }) : NO_TRAITS
 }
 

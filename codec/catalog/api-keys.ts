@@ -1,5 +1,5 @@
 /** The API keys and error codes that the code refers to, by Kafka's names. */
-import { getApi } from './apis.ts'
+import { getApi, namesAt } from './apis.ts'
 
 export const API = {
   Produce: 0,
@@ -119,4 +119,7 @@ export const vendorOfKey = (apiKey: number): string | undefined =>
     .map(({ vendor }) => `${vendor}'s`)
     .join(' or ') || undefined
 
-export const apiName = (apiKey: number): string => getApi(apiKey)?.name ?? `API ${String(apiKey)}`
+export const apiName = (apiKey: number, version?: number): string => {
+  const api = getApi(apiKey)
+  return api ? namesAt(api, version).name : `API ${String(apiKey)}`
+}

@@ -43,7 +43,20 @@ export interface ApiInfo {
    * @internal
    */
   readonly files?: OwnVersion['files']
+  /**
+   * Set if those files give one of Kafka's keys another name.
+   * @internal
+   */
+  readonly draft?: DraftNames | undefined
 }
+
+export interface DraftNames extends Pick<ApiInfo, 'name' | 'request' | 'response'> {
+  readonly versions: readonly number[]
+}
+
+/** The names to show for a version. */
+export const namesAt = (api: ApiInfo, version = -1): DraftNames | ApiInfo =>
+  api.draft?.versions.includes(version) ? api.draft : api
 
 let apis: readonly ApiInfo[] | undefined
 let found: Map<number | string, ApiInfo> | undefined

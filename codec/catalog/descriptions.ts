@@ -44,8 +44,10 @@ class CatalogDescriptions implements Descriptions {
 
   field(message: string, path: readonly string[]): string | undefined {
     const own = getOwnCatalog()?.messages.get(message)
-    const about = own && findField(own, path)?.about
-    if (about !== undefined || !hasMessage(message)) return about
+    const { about, isOwn } = (own && findField(own, path)) ?? {}
+    // A draft under another name is not the message that Kafka's descriptions are about.
+    const isOfDraft = isOwn && own?.draftName !== undefined
+    if (about !== undefined || isOfDraft || !hasMessage(message)) return about
     const schema = getKafkaMessage(message)
     const field = findField(schema, path)
     return field && this.#sentencesOf(schema).get(field)
@@ -57,7 +59,7 @@ class CatalogDescriptions implements Descriptions {
 
   api(apiKey: number | string): ApiDescription {
     const api = getApi(apiKey)
-    return (api && this.generated.API_WORDS[api.apiKey]) ?? {}
+    return (api && api.name !== api.draft?.name && this.generated.API_WORDS[api.apiKey]) || {}
   }
 
   #sentencesOf(schema: MessageSchema): ReadonlyMap<FieldSchema, string> {

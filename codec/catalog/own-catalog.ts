@@ -12,6 +12,10 @@ export interface OwnCatalog {
   readonly apisByName: ReadonlyMap<number | string, ApiInfo>
   /** Both messages of each of these APIs. */
   readonly messages: ReadonlyMap<string, MessageSchema>
+  /** The names of the messages to which a file adds pairs of a name and a value. */
+  readonly withConfigs: ReadonlySet<string>
+  /** The rows that hold the value of a secret config in such a pair. It takes a `Tape`, which is of a higher layer. */
+  findSecretValues(tape: object): number[]
 }
 
 let ownCatalog: OwnCatalog | undefined

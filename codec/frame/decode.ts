@@ -32,7 +32,7 @@ function decodePlainMessage(
   const tape = new Tape(bytes, rowsAtOnce)
   const shape: NodeShape = {
     name: 'body',
-    label: schema.name,
+    label: schema.draftName ?? schema.name,
     type: `message v${String(version)}`,
     region,
     role: 'root',

@@ -1,8 +1,9 @@
 /**
- * The rules of Kafka's generator that `parseSchema` leaves out, and the limits for a user's schema. Each function throws
+ * What a user's schema needs beyond `parseSchema` to have one meaning on the wire, and its limits. Each check throws
  * SchemaError, whose path leads to the place in the file.
  */
 import { formatNumber } from '../bytes/quantities.ts'
+import { visibleText } from '../bytes/visible-text.ts'
 import { isScalar, resolveMessage } from '../schema/resolve.ts'
 import { SchemaError } from '../schema/schema-error.ts'
 import type { FieldSchema, MessageSchema } from '../schema/types.ts'
@@ -30,10 +31,14 @@ const TOO_DEEP = `is nested more than ${MAX_DEPTH} levels deep`
 
 /** For the JSON of a file, before anything else walks it. */
 export function checkSize(json: unknown, path: readonly string[] = []): void {
-  const { name, fields, commonStructs } = Object(json) as Record<string, unknown>
+  const { name, type, fields, commonStructs } = Object(json) as Record<string, unknown>
   const own = [...path, typeof name === 'string' ? name : '']
   // One level is the message, and one can be a common struct.
   if (own.length > MAX_DEPTH + 2) throw new SchemaError(own.join('.'), TOO_DEEP)
+  // Outputs also name the fields of versions that are not checked.
+  for (const [key, text] of Object.entries({ name, type }))
+    if (typeof text === 'string' && visibleText(text) !== text)
+      throw new SchemaError(`${own.join('.')}.${key}`, NAME_RULE)
   for (const inner of [fields, commonStructs]) if (Array.isArray(inner)) for (const one of inner) checkSize(one, own)
 }
 
@@ -70,8 +75,7 @@ export function checkFields(schema: MessageSchema, version: number): void {
     if (tag !== undefined && tag > MAX_TAG) refuse('tag', `is greater than ${formatNumber(MAX_TAG)}`)
     const rival = earlier.find((other) => tag !== undefined && tagOf(other) === tag)
     if (rival) refuse('tag', `${rival.name} has this tag already`)
-    const canBeNull = !isScalar(field.type) || ['string', 'bytes', 'records'].includes(field.type)
-    if (inRange(field.nullableVersions, version) && !canBeNull)
+    if (inRange(field.nullableVersions, version) && !canBeNull(field))
       refuse('nullableVersions', `${field.type} cannot be null`)
     if (field.fields && isScalar(elementOf(field))) refuse('fields', `${elementOf(field)} has no fields`)
     const inner = field.fields ?? schema.commonStructs.find(({ name }) => name === elementOf(field))?.fields
@@ -81,9 +85,12 @@ export function checkFields(schema: MessageSchema, version: number): void {
   })
 }
 
-const elementOf = ({ type }: FieldSchema): string => type.replace(/^\[\]/, '')
+export const elementOf = ({ type }: FieldSchema): string => type.replace(/^\[\]/, '')
 
-const keyOf = ({ name }: FieldSchema): string => name.charAt(0).toLowerCase() + name.slice(1)
+export const keyOf = ({ name }: FieldSchema): string => name.charAt(0).toLowerCase() + name.slice(1)
+
+export const canBeNull = ({ type }: FieldSchema): boolean =>
+  !isScalar(type) || ['string', 'bytes', 'records'].includes(type)
 
 type Visit = (field: FieldSchema, path: string, depth: number, earlier: readonly FieldSchema[]) => void
 
@@ -118,7 +125,7 @@ function checkDefault(schema: MessageSchema, field: FieldSchema, path: string, v
   }
 }
 
-function fitsType({ type, default: text = '' }: FieldSchema): boolean {
+export function fitsType({ type, default: text = '' }: FieldSchema): boolean {
   const bits = INTEGER_BITS[type]
   if (text === '') return true
   if (type === 'bool') return text === 'true' || text === 'false'

@@ -44,6 +44,8 @@ import { failRequest } from '../rules/response/fail-request.ts'
 
 afterEach(() => setOwnCatalog(undefined))
 
+const HIGH_TAG: unknown = expect.stringMatching(/would not build .* has tag 10000/)
+
 function use(...files: SchemaFile[]) {
   const compiled = compileMessages(files)
   setOwnCatalog(compiled.catalog)
@@ -195,7 +197,7 @@ describe('a bad file', () => {
   it('is the second for one message, unless it is a copy', () => {
     const { notes, uses } = use(DRAFT, { ...DRAFT, name: 'copy.json' }, changedFile('HeartbeatRequest', addTag))
     expect([notes, uses]).toEqual([
-      [expect.stringMatching(/^HeartbeatRequest.json: draft/)],
+      [expect.stringMatching(/^HeartbeatRequest.json: draft/), HIGH_TAG],
       ['Heartbeat v4-5 request'],
     ])
   })
@@ -211,7 +213,7 @@ it.each([
     fieldOf(json, name).name = 'Other'
     addTag(json)
   })
-  expect(use(file).notes).toEqual(note ? [expect.stringMatching(note)] : [])
+  expect(use(file).notes).toEqual(note ? [expect.stringMatching(note), HIGH_TAG] : [HIGH_TAG])
 })
 
 it('takes descriptions from the file, and notes a property that means nothing', async () => {

@@ -1,28 +1,21 @@
 /** Compiles users' files with message schemas to a catalog. A bad file becomes a problem, and the others are still used. */
-import { joinWithAnd, unique } from '../bytes/lists.ts'
-import { formatQuantity } from '../bytes/quantities.ts'
-import { visibleText } from '../bytes/visible-text.ts'
 import { listMessages } from '../catalog/all-messages.ts'
 import { type ApiInfo, getApi } from '../catalog/apis.ts'
 import { type OwnCatalog, withCatalog } from '../catalog/own-catalog.ts'
 import { headerVersionOf, messageOf, SIDES, type Side } from '../frame/header.ts'
 import { InvalidSchema } from '../nested/registry/document.ts'
 import type { SchemaFile, SchemaProblem } from '../nested/values/types.ts'
-import type { FieldReader } from '../schema/types.ts'
 import { readMessageFile } from './message-file.ts'
-import {
-  apiNameOf,
-  createOwnApi,
-  type DecidingFile,
-  decideVersions,
-  formatVersionList,
-  type OwnApi,
-} from './own-api.ts'
+import { findSecretValues } from './config-pairs.ts'
+import { apiNameOf, findDraftNames, listNames } from './draft-names.ts'
+import { listWarnings } from './notes.ts'
+import { createOwnApi, type DecidingFile, decideVersions, type OwnApi } from './own-api.ts'
 import { hasKafkaLayout } from './layouts.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 import { versionsOf } from '../schema/versions.ts'
 
-export { formatVersionList }
+export { describeUnmasked, describeUnused, describeUse, describeUsed, limitProblems } from './notes.ts'
+export { formatVersionList } from './own-api.ts'
 
 /** What a file is the schema of, whether it is used or not. */
 export interface FileSubject {
@@ -30,11 +23,13 @@ export interface FileSubject {
   readonly side: Side
 }
 
-export interface UsedFile extends FileSubject {
+export interface UsedFile extends FileSubject, Pick<DecidingFile, 'addedTexts'> {
   readonly source: SchemaFile
   readonly api: ApiInfo
   /** Those that it decides. */
   readonly versions: readonly number[]
+  /** Whether it adds pairs of a name and a value. */
+  readonly hasConfigs: boolean
 }
 
 export interface CompiledMessages {
@@ -69,22 +64,23 @@ export const compileMessages = (files: readonly SchemaFile[]): CompiledMessages 
     const names = new Map<string, string>(listMessages().map(({ name }) => [name.toLowerCase(), 'Kafka']))
     const apis: OwnApi[] = []
     const used: UsedFile[] = []
-    for (const [apiKey, pair] of byKey) {
+    // An API that Kafka lacks cannot do without its name, so it claims it before any draft.
+    const isOfKafka = ([apiKey]: readonly [number, unknown]): number => Number(getApi(apiKey) !== undefined)
+    for (const [apiKey, pair] of [...byKey].sort((a, b) => isOfKafka(a) - isOfKafka(b))) {
       const sides = SIDES.flatMap((side) => pair[side] ?? [])
-      const refusal = getApi(apiKey) ? undefined : claimNames(sides, names)
+      const refusal = getApi(apiKey) ? undefined : admitNewApi(sides, names)
       for (const file of refusal === undefined ? [] : sides) refuse(file, refusal!)
       if (refusal !== undefined) continue
-      const own = recall(
-        ownApis,
-        sides.map(({ source }) => source),
-        () => createOwnApi(pair),
-      )
+      const draft = findDraftNames(pair)
+      const clash = draft && claimNames(listNames(draft), sides[0]!.source, names)
+      const key = [...sides.map(({ source }) => source), { name: '', text: clash ?? '' }]
+      const own = recall(ownApis, key, () => createOwnApi(pair, clash === undefined))
       apis.push(own)
-      for (const file of sides) {
-        used.push({ apiKey, side: file.side, source: file.source, api: own.api, versions: [...file.decided.keys()] })
-        for (const message of listWarnings(file, own.api))
-          problems.push({ file: file.source.name, severity: 'warning', message })
+      for (const { side, source, decided, addedTexts, configValues } of sides) {
+        const versions = [...decided.keys()]
+        used.push({ apiKey, side, source, api: own.api, versions, addedTexts, hasConfigs: configValues.size > 0 })
       }
+      problems.push(...recall(warnings, key, () => listWarnings(sides, own.api, clash)))
     }
     const sources = used.map(({ source }) => source)
     const catalog = apis.length === 0 ? undefined : recall(catalogs, sources, () => createCatalog(apis))
@@ -94,6 +90,7 @@ export const compileMessages = (files: readonly SchemaFile[]): CompiledMessages 
 /** The site compiles the same files at each visit. It then gets the same objects, by which it knows that nothing has changed. */
 const readFiles = new Map<string, DecidingFile | InvalidSchema | undefined>()
 const ownApis = new Map<string, OwnApi>()
+const warnings = new Map<string, SchemaProblem[]>()
 const catalogs = new Map<string, OwnCatalog>()
 
 const keyOf = ({ name, text }: SchemaFile): string => `${name}\0${text}`
@@ -146,75 +143,41 @@ export function hasSameLayouts({ apiKey, side }: FileSubject, other: OwnCatalog 
   )
 }
 
-/** For an API that Kafka lacks. Returns why it cannot be added; or else adds its names to those that are taken. */
-function claimNames([request, response]: readonly DecidingFile[], taken: Map<string, string>): string | undefined {
-  const { apiKey, side, schema, source } = request!
-  if (!response)
-    return `API key ${apiKey} is not one of Kafka's, so it needs a sound schema of its ${side === 'request' ? 'response' : 'request'} too.`
-  if (schema.name.toLowerCase() === response.schema.name.toLowerCase())
-    return 'A request and its response need different names.'
-  const names = [schema.name, response.schema.name, apiNameOf(schema)]
+/** Adds the names to those that are taken; or else says who has one of them. */
+function claimNames(names: readonly string[], source: SchemaFile, taken: Map<string, string>): string | undefined {
   for (const name of names) {
     const owner = getApi(name) ? 'Kafka' : taken.get(name.toLowerCase())
-    if (owner !== undefined) return `${owner} has the name ${name} already. Give API key ${apiKey} another name.`
+    if (owner !== undefined) return `${owner} has the name ${name} already`
   }
   for (const name of names) taken.set(name.toLowerCase(), source.name)
   return undefined
 }
 
-const CONSEQUENCES: Readonly<Record<FieldReader, string>> = {
-  tap: 'the tap may not follow such a connection',
-  records: 'lists of records leave out what such a frame says',
-  findings: 'findings leave out its content',
+/** For an API that Kafka lacks. Returns why it cannot be added; or else claims its names. */
+function admitNewApi([request, response]: readonly DecidingFile[], taken: Map<string, string>): string | undefined {
+  const { apiKey, side, schema, source } = request!
+  if (!response)
+    return `API key ${apiKey} is not one of Kafka's, so it needs a sound schema of its ${side === 'request' ? 'response' : 'request'} too.`
+  if (schema.name.toLowerCase() === response.schema.name.toLowerCase())
+    return 'A request and its response need different names.'
+  const clash = claimNames([schema.name, response.schema.name, apiNameOf(schema.name)], source, taken)
+  return clash && `${clash}. Give API key ${apiKey} another name.`
 }
 
-function listWarnings({ schema, side, decided, listUnknownKeys }: DecidingFile, api: ApiInfo): string[] {
-  const losses = [...decided].filter(([, { paths }]) => paths.length > 0)
-  const paths = [...new Set(losses.flatMap(([, lost]) => lost.paths))]
-  const readers = [...new Set(losses.flatMap(([, { missedBy }]) => missedBy))]
-  const versions = formatVersionList(losses.map(([version]) => version))
-  const unknown = listUnknownKeys()
-  return [
-    paths.length > 0 &&
-      `In ${versions}, Kafka's ${joinWithAnd(paths)} ${paths.length === 1 ? 'is' : 'are'} renamed, removed or of another type. So ${joinWithAnd(readers.map((reader) => CONSEQUENCES[reader]))}.`,
-    schema.name !== api[side] &&
-      `API key ${api.apiKey} is Kafka's ${api.name}, so ${schema.name} is called ${api[side]}.`,
-    unknown.length > 0 &&
-      `The schema language has no ${joinWithAnd(unknown.map((key) => `"${key}"`))}, so that is ignored.`,
-  ].filter((text) => text !== false)
-}
-
+/** Call it while no own catalog is in use. */
 function createCatalog(own: readonly OwnApi[]): OwnCatalog {
-  const apis = own.map(({ api }) => api).sort((a, b) => a.apiKey - b.apiKey)
-  const listNames = (api: ApiInfo): (number | string)[] => [
-    api.apiKey,
-    ...[api.name, api.request, api.response, ...api.formerNames].map((name) => name.toLowerCase()),
-  ]
+  const listKeys = ({ api, hasFreeName }: OwnApi): (number | string)[] => {
+    const names = [getApi(api.apiKey) ?? api, ...(hasFreeName && api.draft ? [api.draft] : [])].flatMap(listNames)
+    return [api.apiKey, ...[...names, ...api.formerNames].map((name) => name.toLowerCase())]
+  }
+  const withConfigs = own.flatMap(({ api, files }) =>
+    SIDES.flatMap((side) => (files[side]?.configValues.size ? api[side] : [])),
+  )
   return {
-    apis,
-    apisByName: new Map(apis.flatMap((api) => listNames(api).map((name) => [name, api] as const))),
+    apis: own.map(({ api }) => api).sort((a, b) => a.apiKey - b.apiKey),
+    apisByName: new Map(own.flatMap((one) => listKeys(one).map((key) => [key, one.api] as const))),
     messages: new Map(own.flatMap(({ messages }) => messages.map((message) => [message.name, message] as const))),
+    withConfigs: new Set(withConfigs),
+    findSecretValues,
   }
 }
-
-/** `Heartbeat v4-5 request`. */
-export const describeUse = ({ api, side, versions }: UsedFile): string =>
-  `${api.name} ${formatVersionList(versions)} ${side}`
-
-/** One sentence for each file that is used. */
-export const describeUsed = ({ used }: CompiledMessages): string[] =>
-  used.map((file) => `${visibleText(file.source.name)} decides ${describeUse(file)}s.`)
-
-/** Undefined if all these files are for Kafka's APIs, whose secrets are known. */
-export function describeUnmasked(used: readonly UsedFile[]): string | undefined {
-  const unknown = withCatalog(undefined, () => used.filter(({ apiKey }) => !getApi(apiKey)))
-  if (unknown.length === 0) return undefined
-  const names = joinWithAnd(unique(unknown.map(({ api }) => api.name)))
-  return `The fields of ${names} are never masked, even if they hold a password.`
-}
-
-/** Undefined if all files are used. */
-export const describeUnused = ({ unused: { length } }: CompiledMessages): string | undefined =>
-  length === 0
-    ? undefined
-    : `${formatQuantity(length, 'message schema')} ${length === 1 ? 'is unused: it has' : 'are unused: each has'} only Kafka's layouts, or is no request or response.`

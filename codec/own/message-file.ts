@@ -1,19 +1,22 @@
 /** Reads one user's file with the schema of a request or response. Each error names its line. */
-import { type Node, parseTree } from 'jsonc-parser'
-import { formatNumber } from '../bytes/quantities.ts'
+import { createScanner, findNodeAtLocation, type Node, parseTree } from 'jsonc-parser'
+import { formatNumber, formatQuantity } from '../bytes/quantities.ts'
 import { SIDES, type Side } from '../frame/header.ts'
 import { cleanText } from '../nested/registry/clean-schema-text.ts'
 import { InvalidSchema, lineAt, member, parseJson, stringOf } from '../nested/registry/document.ts'
-import type { SchemaFile } from '../nested/values/types.ts'
-import { messageFromJson, SchemaError, withoutComments } from '../schema/parse.ts'
+import type { SchemaFile, SchemaProblem } from '../nested/values/types.ts'
+import { messageFromJson, parseSchemaJson, SchemaError } from '../schema/parse.ts'
 import type { MessageSchema, VersionRange } from '../schema/types.ts'
 import { inRange, OPEN, parseVersions, versionsOf } from '../schema/versions.ts'
 import { checkSize } from './check-schema.ts'
+import { type BrokenRule, listBrokenRules } from './generator-rules.ts'
 
 /** Kafka's largest has 16 kB. */
 const MAX_FILE_LENGTH = 256 * 1024
 /** The highest version of Kafka is 18. */
 const MAX_VERSION = 99
+/** Of brackets. Far more than the fields may have, and far less than would overflow the stack of a parser. */
+const MAX_NESTING = 200
 const MAX_API_KEY = 0x7fff
 /** By side, as in RequestHeader.json and ResponseHeader.json. */
 const MAX_HEADER_VERSION = { request: 3, response: 1 }
@@ -26,8 +29,8 @@ export interface MessageFile {
   readonly versions: readonly number[]
   /** From `headerVersions`; undefined where the file does not say. */
   readonly headerVersion: (version: number) => number | undefined
-  /** The properties that the schema language does not have. */
-  readonly listUnknownKeys: () => string[]
+  /** One warning if Kafka would not build it, beside the request of this name. */
+  readonly findBuildProblems: (request?: string) => SchemaProblem[]
 }
 
 type Json = Record<string, unknown>
@@ -63,17 +66,29 @@ export function readMessageFile(source: SchemaFile): MessageFile | undefined {
       schema,
       versions: versionsOf(validVersions),
       headerVersion: readHeaderVersions(json['headerVersions'], name, side),
-      listUnknownKeys: () => [...new Set(findUnknownKeys(json, MESSAGE_KEYS))],
+      findBuildProblems: (request) => toBuildProblems(source, listBrokenRules(schema, json, request)),
     }
   })
 }
 
 const isOtherType = (type: unknown): boolean => /^(?:header|data|metadata|coordinator-\w+)$/.test(String(type))
 
+function checkNesting({ name, text }: SchemaFile): void {
+  const scanner = createScanner(text, true)
+  let depth = 0
+  for (scanner.scan(); scanner.getTokenOffset() < text.length; scanner.scan()) {
+    const at = scanner.getTokenOffset()
+    if (']}'.includes(text[at]!)) depth = Math.max(0, depth - 1)
+    else if ('[{'.includes(text[at]!) && ++depth > MAX_NESTING)
+      throw new InvalidSchema(name, lineAt(text, at), `Its JSON is nested more than ${MAX_NESTING} levels deep.`)
+  }
+}
+
 function readJson(file: SchemaFile): Json {
+  checkNesting(file)
   let json: unknown
   try {
-    json = JSON.parse(withoutComments(file.text))
+    json = parseSchemaJson(file.text)
   } catch {
     // Slower, but it says where and why.
     parseJson(file)
@@ -99,17 +114,14 @@ function readHeaderVersions(json: unknown, name: string, side: Side): MessageFil
   return (version) => entries.find(([range]) => inRange(range, version))?.[1]
 }
 
-const MESSAGE_KEYS =
-  'apiKey type listeners name validVersions deprecatedVersions flexibleVersions headerVersions latestVersionUnstable about fields commonStructs'
-const FIELD_KEYS =
-  'name type versions nullableVersions taggedVersions tag flexibleVersions default mapKey ignorable entityType zeroCopy about fields'
-
-function findUnknownKeys(json: Json, known: string): string[] {
-  const inner = [json['fields'] ?? [], json['commonStructs'] ?? []].flat() as Json[]
-  return [
-    ...Object.keys(json).filter((key) => !known.split(' ').includes(key)),
-    ...inner.flatMap((field) => findUnknownKeys(field, FIELD_KEYS)),
-  ]
+function toBuildProblems(source: SchemaFile, [first, ...others]: readonly BrokenRule[]): SchemaProblem[] {
+  if (!first) return []
+  const text = cleanText(source.text)
+  const tree = parseTree(text)!
+  const { offset } = findNodeAtLocation(tree, [...first.at]) ?? findNodeAtLocation(tree, first.at.slice(0, -1)) ?? tree
+  const more = others.length === 0 ? '' : ` The file breaks ${formatQuantity(others.length, 'more rule')}.`
+  const message = `Kafka would not build this schema. ${first.rule}.${more}`
+  return [{ file: source.name, line: lineAt(text, offset), severity: 'warning', message }]
 }
 
 /** Turns a SchemaError of the work into an InvalidSchema with its line in the file. */

@@ -1,26 +1,33 @@
 /**
  * Lays a user's files over one API. A file decides a version only if Kafka's catalog lacks that version, or has another
- * layout for it. Call these functions while no own catalog is in use.
+ * layout or name for it. Call these functions while no own catalog is in use.
  */
 import { visibleText } from '../bytes/visible-text.ts'
-import { type ApiInfo, getApi } from '../catalog/apis.ts'
+import { type ApiInfo, type DraftNames, getApi } from '../catalog/apis.ts'
 import { headerVersionOf, messageOf, SIDES, type Side } from '../frame/header.ts'
 import { Skimmer } from '../message/skim.ts'
+import { formatSchemaProblem } from '../nested/registry/schema-sources.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 import { SchemaError } from '../schema/schema-error.ts'
 import type { FieldSchema, MessageSchema, OwnVersion, VersionRange } from '../schema/types.ts'
 import { formatVersions, inRange, OPEN, versionsOf } from '../schema/versions.ts'
 import { checkFields, checkStructure } from './check-schema.ts'
-import { hasKafkaLayout } from './layouts.ts'
+import { findConfigValues } from './config-pairs.ts'
+import { apiNameOf, findDraftNames, isRenamed } from './draft-names.ts'
+import { hasKafkaLayout, listFields } from './layouts.ts'
 import { blame, type MessageFile } from './message-file.ts'
 import { findLosses, type Losses } from './needed-fields.ts'
-import { checkSecretFields } from './secret-guard.ts'
+import { canHoldText, markOwnFields } from './own-fields.ts'
+import { checkSecretFields, isSecretField } from './secret-guard.ts'
 
 type Versions = NonNullable<VersionRange>
 
 /** A sound file, with the versions that it decides and what each lacks of Kafka's fields. */
 export interface DecidingFile extends MessageFile {
   readonly decided: ReadonlyMap<number, Losses>
+  readonly configValues: ReadonlySet<FieldSchema>
+  /** The names of the string and bytes fields that it adds in those versions, and that nothing masks. */
+  readonly addedTexts: readonly string[]
 }
 
 const NO_LOSSES: Losses = { hasLostFields: false, paths: [], missedBy: [] }
@@ -30,8 +37,12 @@ const clamp = ({ lo, hi }: Versions, version: number): number => Math.min(Math.m
 /** Throws InvalidSchema. */
 export const decideVersions = (file: MessageFile): DecidingFile =>
   blame(file.source, () => {
-    const { schema, side, versions } = file
+    const { side, versions } = file
     const api = getApi(file.apiKey)
+    const isKafkaMessage = api !== undefined && !isRenamed(file)
+    const schema = markOwnFields(file.schema, isKafkaMessage ? messageOf(api, side) : undefined)
+    const configValues = findConfigValues(schema)
+    const addedTexts = new Set<string>()
     const decided = new Map<number, Losses>()
     for (const version of versions) {
       checkStructure(schema, version)
@@ -39,17 +50,22 @@ export const decideVersions = (file: MessageFile): DecidingFile =>
       const kafka = api && resolveMessage(messageOf(api, side), clamp(api.versions, version))
       const hasKafkaHeader =
         api && findHeaderVersion(file, side, schema, version) === headerVersionOf(api, side, version)
-      if (kafka?.version === version && hasKafkaHeader && hasKafkaLayout(own, kafka)) continue
+      if (isKafkaMessage && kafka?.version === version && hasKafkaHeader && hasKafkaLayout(own, kafka)) continue
       checkFields(schema, version)
       if (api && kafka) checkSecretFields(api, own, kafka)
       decided.set(version, kafka ? findLosses(own, kafka) : NO_LOSSES)
+      for (const placed of listFields(own)) {
+        const { schema: field } = placed.field
+        const isMasked = configValues.has(field) || (api && kafka && isSecretField(api, kafka, placed))
+        if (field.isOwn && canHoldText(field) && !isMasked) addedTexts.add(field.name)
+      }
     }
     const [first = 0] = versions
     if (api && first > api.versions.hi + 1) {
       const reason = `begins at ${first}, but Kafka's ${api.name} ends at ${api.versions.hi}`
       throw new SchemaError(`${schema.name}.validVersions`, `${reason}: begin at ${api.versions.hi + 1} or before`)
     }
-    return { ...file, decided }
+    return { ...file, schema, decided, configValues, addedTexts: [...addedTexts] }
   })
 
 /** What the file says; else what Kafka has for this API; else Kafka's usual rule. */
@@ -65,21 +81,21 @@ function findHeaderVersion(file: MessageFile | undefined, side: Side, schema: Me
 export interface OwnApi {
   readonly api: ApiInfo
   readonly messages: readonly MessageSchema[]
+  readonly files: FilesOfApi
+  readonly hasFreeName: boolean
 }
 
 export type FilesOfApi = Partial<Readonly<Record<Side, DecidingFile>>>
 
-/** `ReserveSeats` for `ReserveSeatsRequest`. */
-export const apiNameOf = ({ name }: MessageSchema): string => name.replace(/(?<=.)Request$/, '')
-
-/** An API that Kafka lacks needs both files. */
-export function createOwnApi(files: FilesOfApi): OwnApi {
+/** An API that Kafka lacks needs both files. `hasFreeName`: no other API has the name of its draft. */
+export function createOwnApi(files: FilesOfApi, hasFreeName: boolean): OwnApi {
   const given = SIDES.flatMap((side) => files[side] ?? [])
   const { apiKey } = given[0]!
   const kafka = getApi(apiKey)
   const all = [...given.flatMap(({ versions }) => versions), ...versionsOf(kafka?.versions ?? null)]
   const versions = { lo: Math.min(...all), hi: Math.max(...all) }
-  const [request, response] = SIDES.map((side) => createMessage(files, side, kafka, versions)) as [
+  const draft = findDraftNames(files)
+  const [request, response] = SIDES.map((side) => createMessage(files, side, kafka, versions, draft)) as [
     MessageSchema,
     MessageSchema,
   ]
@@ -93,7 +109,7 @@ export function createOwnApi(files: FilesOfApi): OwnApi {
   const flexible = versionsOf(versions).filter((version) => resolveMessage(request, version).flexible)
   const api: ApiInfo = {
     apiKey,
-    name: apiNameOf(request),
+    name: apiNameOf(request.name),
     group: 'own',
     request: request.name,
     response: response.name,
@@ -102,6 +118,9 @@ export function createOwnApi(files: FilesOfApi): OwnApi {
     listeners: [],
     formerNames: [],
     ...kafka,
+    // Where some versions are still Kafka's, the API as a whole keeps Kafka's name.
+    ...(hasFreeName && draft?.versions.length === versionsOf(versions).length && { name: draft.name, group: 'own' }),
+    draft,
     versions,
     flexible:
       flexible.length === 0 ? null : { lo: flexible[0]!, hi: flexible.includes(versions.hi) ? OPEN : flexible.at(-1)! },
@@ -109,12 +128,18 @@ export function createOwnApi(files: FilesOfApi): OwnApi {
     responseHeaderVersion: listHeaders('response', response),
     files: given.map(({ source }) => source),
   }
-  return { api, messages: [request, response] }
+  return { api, messages: [request, response], files, hasFreeName }
 }
 
 const skimmer = new Skimmer<never>()
 
-function createMessage(files: FilesOfApi, side: Side, api: ApiInfo | undefined, versions: Versions): MessageSchema {
+function createMessage(
+  files: FilesOfApi,
+  side: Side,
+  api: ApiInfo | undefined,
+  versions: Versions,
+  draft: DraftNames | undefined,
+): MessageSchema {
   const [file, other] = [files[side], files[side === 'request' ? 'response' : 'request']]
   const kafka = api && messageOf(api, side)
   // Masking, rules and findings know a message of Kafka's by its name.
@@ -129,13 +154,14 @@ function createMessage(files: FilesOfApi, side: Side, api: ApiInfo | undefined, 
       isOfKafka: kafka !== undefined,
       fitsKafka: (bytes, start, end) => ofKafka !== undefined && skimmer.scan(ofKafka, bytes, start, end, end) === end,
     }
-    return { ...schema, name, own }
+    return { ...schema, name, own, draftName: draft?.versions.includes(version) ? draft[side] : undefined }
   }
   const schemas: MessageSchema[] = []
   const known = [...(file?.versions ?? []), ...versionsOf(api?.versions ?? null)]
   const range = { lo: Math.min(...known), hi: Math.max(...known) }
   for (const version of versionsOf(range))
-    schemas[version] = file?.decided.has(version) ? mark(file.schema, file, version, file.decided.get(version)) : kafka!
+    if (file?.decided.has(version)) schemas[version] = mark(file.schema, file, version, file.decided.get(version))
+    else schemas[version] = draft?.versions.includes(version) ? mark(kafka!, other!, version) : kafka!
   // A version that only the other side has gets the nearest layout.
   for (const version of versionsOf(versions).filter((one) => !inRange(range, one))) {
     const nearest = clamp(range, version)
@@ -147,9 +173,12 @@ function createMessage(files: FilesOfApi, side: Side, api: ApiInfo | undefined, 
       file?.decided.get(nearest),
     )
   }
+  const [buildProblem] = file?.findBuildProblems(files.request?.schema.name) ?? []
   return {
     ...(file?.schema ?? kafka!),
     name,
+    draftName: draft?.[side],
+    buildWarning: buildProblem && formatSchemaProblem(buildProblem),
     validVersions: versions,
     source: file?.source.text,
     at: (version) => schemas[version]!,

@@ -29,6 +29,10 @@ function roleOf(api: ApiInfo, message: string, { field, path }: PlacedField): st
   return fields.includes(name) || isConfig || isForwarded || mayEcho ? `${name} ${kindOf(type)} ${place}` : undefined
 }
 
+/** Whether masking looks at this field of a user's version of `kafka`. */
+export const isSecretField = (api: ApiInfo, kafka: ResolvedMessage, placed: PlacedField): boolean =>
+  roleOf(api, kafka.schema.name, placed) !== undefined
+
 /** Throws SchemaError unless `own` has the fields that masking needs, in Kafka's order and no others like them. */
 export function checkSecretFields(api: ApiInfo, own: ResolvedMessage, kafka: ResolvedMessage): void {
   const listRoles = (message: ResolvedMessage) =>

@@ -14,15 +14,28 @@ type Json = Record<string, unknown>
 export function parseSchema(jsonText: string): MessageSchema {
   let json: unknown
   try {
-    json = JSON.parse(withoutComments(jsonText))
+    json = parseSchemaJson(jsonText)
   } catch (error) {
     throw new SchemaError('', `not JSON: ${error instanceof Error ? error.message : String(error)}`)
   }
   return messageFromJson(object(json, ''))
 }
 
+/** A default of many digits without quotes; else any string, so that nothing inside one matches. */
+const LONG_DEFAULT = /("default"\s*:\s*)(-?\d{16,})(?![\d.eE])|"(?:[^"\\]|\\.)*"/g
+
+/** Throws SyntaxError. A default that a double would round becomes a string. */
+export function parseSchemaJson(jsonText: string): unknown {
+  const plain = withoutComments(jsonText)
+  const json: unknown = JSON.parse(plain)
+  const exact = plain.replace(LONG_DEFAULT, (match, key?: string, digits?: string) =>
+    key ? `${key}"${digits!}"` : match,
+  )
+  return exact === plain ? json : JSON.parse(exact)
+}
+
 /** Replaces comments by spaces of the same length, so that the positions in errors of JSON.parse stay correct. */
-export const withoutComments = (text: string): string =>
+const withoutComments = (text: string): string =>
   text.replace(/"(?:[^"\\]|\\.)*"|\/\/[^\n]*|\/\*[\s\S]*?\*\//g, (match) =>
     match.startsWith('"') ? match : match.replace(/[^\n]/g, ' '),
   )

@@ -23,6 +23,11 @@ export interface FieldSchema {
   readonly zeroCopy?: boolean
   /** Fields of a struct declared inline. */
   readonly fields?: readonly FieldSchema[]
+  /**
+   * Set if it is from a user's file, and Kafka's message has no such field.
+   * @internal
+   */
+  readonly isOwn?: true
 }
 
 export interface StructSchema {
@@ -53,6 +58,16 @@ export interface MessageSchema {
    * @internal
    */
   readonly source?: string | undefined
+  /**
+   * Beside `source`: why Kafka would not build that file.
+   * @internal
+   */
+  readonly buildWarning?: string | undefined
+  /**
+   * The name to show, if a user's file gives one of Kafka's keys another name.
+   * @internal
+   */
+  readonly draftName?: string | undefined
   /**
    * Set in a result of `at` if a user's file decides that version.
    * @internal

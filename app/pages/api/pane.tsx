@@ -1,6 +1,6 @@
 /** The request and the response of an API in the frame pane, and what only this page does with them. */
 import { Suspense, useCallback, useMemo, useState } from 'react'
-import { sameBytes, SIDES, type Side } from '../../../codec/index.ts'
+import { namesAt, sameBytes, SIDES, type Side } from '../../../codec/index.ts'
 import { brokerStore } from '../../document/broker-store.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
@@ -18,7 +18,7 @@ import {
 } from '../../viewer/diagnosis/use-verdicts.ts'
 import type { NextStep } from '../../viewer/diagnosis/verdict.ts'
 import { FramePane } from '../../features/pane/frame-pane.tsx'
-import { useExchange, useExchangeState, type EditorExchange } from './exchange.ts'
+import { useExchange, useExchangeState, useVersion, type EditorExchange } from './exchange.ts'
 import type { MenuItem } from '../../ui/menu-content.tsx'
 import { createPresentItem } from '../../features/pane/pane-tools.tsx'
 import { lazyPart } from '../../ui/lazy-part.tsx'
@@ -110,18 +110,19 @@ function useSide(side: Side): PaneFrame {
     () => ({ ...shownSide(exchange, side), stepOf, unfoldsHeader }),
     [exchange, side, stepOf, unfoldsHeader],
   )
+  const message = namesAt(exchange.api, useVersion())[side]
   return useMemo(
     () => ({
       shown,
       name: SIDE_LABELS[side],
-      heading: <code className="pane-message">{exchange.api[side]}</code>,
+      heading: <code className="pane-message">{message}</code>,
       badge: side === 'response' && <ResponseOrigin request={exchange.request} />,
       partner: exchange[side === 'request' ? 'response' : 'request'],
       getCheck: () => chooseCheck(exchange, isRequestShown),
       onStep: (next) => followStep(next, exchange, side),
       findOriginal: () => exchange.original(side),
     }),
-    [exchange, side, shown, isRequestShown],
+    [exchange, side, shown, isRequestShown, message],
   )
 }
 

@@ -1,7 +1,7 @@
 /**
  * The heading of an API's page: its name, summary, a link to its reference, its key figures, and the version stepper.
  */
-import { type ApiInfo, formatNumber } from '../../../codec/index.ts'
+import { type ApiInfo, formatNumber, namesAt } from '../../../codec/index.ts'
 import { defaultVersion } from '../../routing/route-of.ts'
 import { apiReferenceHref } from '../../text/reference/api-reference-href.ts'
 import { useSummary } from '../../text/use-descriptions.ts'
@@ -41,14 +41,15 @@ function ApiFigures({ api }: { readonly api: ApiInfo }) {
 export function TitleBlock({ api }: { readonly api: ApiInfo }) {
   const summary = useSummary(api)
   const version = useVersion()
+  const { name } = namesAt(api, version)
   return (
     <div className="title">
-      <h1 tabIndex={-1} className={api.name.length > 18 ? 'is-long' : undefined} translate="no">
-        <Breakable name={api.name} />
+      <h1 tabIndex={-1} className={name.length > 18 ? 'is-long' : undefined} translate="no">
+        <Breakable name={name} />
       </h1>
       <div className="title-summary">
-        <p>{summary}</p>{' '}
-        {api.group !== 'own' && (
+        <p>{name === api.name && summary}</p>{' '}
+        {api.group !== 'own' && name === api.name && (
           <a
             className="text-button"
             href={apiReferenceHref(api.name, version === defaultVersion(api) ? undefined : `v${version}`)}

@@ -68,7 +68,7 @@ export function exchangeRow(exchange: Exchange, inspection: Inspection, label: s
     client: clientIdOf(exchange) || hostOf(client) || client,
     isRebalance: exchange.notes().some((note) => note.kind === 'rebalance'),
     time: !list.hasTimes ? undefined : list.time(frame),
-    name: KIND_LABELS[kind] ?? (apiKey < 0 ? 'Unpaired response' : apiName(apiKey)),
+    name: KIND_LABELS[kind] ?? (apiKey < 0 ? 'Unpaired response' : apiName(apiKey, list.version(frame))),
     version: kind === 'message' ? list.version(frame) : -1,
     // The reason of a LeaveGroup is shown as a mark instead.
     about: aboutOf(facts, apiKey !== API.LeaveGroup, inspection.notes.topicName),

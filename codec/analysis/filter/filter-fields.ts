@@ -101,9 +101,11 @@ export function fieldTerms(path: string, operator: Operator, text: string, isQuo
 function equalsText(layout: Layout, row: number, value: NonNullable<Value>, text: string): boolean {
   if (typeof value === 'string') return value === text
   if (typeof value === 'object') return value instanceof Uint8Array && utf8Decode(value) === text
-  const { name, code } = layout.shape(row)
+  const { name, code, field } = layout.shape(row)
   const path = (): string[] => [layout.subject.schema?.name ?? '', ...namesOf(layout, row).slice(1)]
-  const meaning = MEANINGS.table(MEANINGS.field(name, code, path)?.table ?? '')?.values[String(value)]?.name
+  const meaning = MEANINGS.table(MEANINGS.field(name, code, path, field?.schema.isOwn)?.table ?? '')?.values[
+    String(value)
+  ]?.name
   return `${normalise(meaning ?? String(value))} `.startsWith(`${normalise(text)} `)
 }
 

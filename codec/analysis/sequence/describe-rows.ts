@@ -195,7 +195,11 @@ function describeArrow(sequence: Sequence, row: number, kind: ArrowRow['kind'], 
     stateFrame: kind === 'exchange' ? Math.max(last, list.partner(last)) : frame,
     from: kind === 'response' ? broker : client,
     to: kind === 'response' ? client : broker,
-    title: isToken ? 'SASL token' : list.apiKey(frame) < 0 ? 'Unknown' : apiName(list.apiKey(frame)),
+    title: isToken
+      ? 'SASL token'
+      : list.apiKey(frame) < 0
+        ? 'Unknown'
+        : apiName(list.apiKey(frame), list.version(frame)),
     count,
     client: lanes.sharedName(connection),
     request: requestLabel && { frame: request, parts: join([total ?? requestLabel.parts, ...remarks]) },

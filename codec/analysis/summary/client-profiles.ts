@@ -178,7 +178,7 @@ export function compareClients(a: ClientProfile, b: ClientProfile): ClientTrait[
     if (software !== null) add('Client', 'software', software)
     for (const [name, values] of Object.entries(settings)) add('Setting', name, values.join(', '))
     for (const [name, count] of Object.entries(errors)) add('Error', name, `${count}×`)
-    for (const { apiKey, version } of requests) add('API', apiName(apiKey), `v${version}`)
+    for (const { apiKey, version } of requests) add('API', apiName(apiKey, version), `v${version}`)
   }
   const rank = (trait: ClientTrait): number =>
     trait.a === trait.b ? 2 : trait.a === undefined || trait.b === undefined ? 1 : 0

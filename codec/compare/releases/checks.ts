@@ -101,7 +101,7 @@ export function findRefusals(clients: readonly ClientProfile[], { apis }: Releas
       .filter(({ apiKey, version }) => apiKey !== API.ApiVersions && !hasVersion(apis, apiKey, version))
       .map(({ apiKey, version, count }) => {
         const { minVersion = null, maxVersion = null } = apis.find((api) => api.apiKey === apiKey) ?? {}
-        return { apiKey, apiName: apiName(apiKey), version, requests: count, minVersion, maxVersion }
+        return { apiKey, apiName: apiName(apiKey, version), version, requests: count, minVersion, maxVersion }
       })
     return refused.length === 0 ? [] : [{ id, software, refused }]
   })

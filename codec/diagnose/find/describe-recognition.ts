@@ -1,8 +1,6 @@
 /** Says what a name in the text, or the API that the user chose, did to the way a frame is read. */
-import { getApi } from '../../catalog/apis.ts'
+import { apiName } from '../../catalog/api-keys.ts'
 import type { FoundFrame } from './found-frame.ts'
-
-const nameApi = (apiKey = -1): string => getApi(apiKey)?.name ?? `API ${apiKey}`
 
 /** Undefined if neither had an effect that the frame does not show by itself. */
 export function describeRecognition({
@@ -10,7 +8,7 @@ export function describeRecognition({
   isHinted,
   unfitApiKey,
 }: Pick<FoundFrame, 'spec' | 'isHinted' | 'unfitApiKey'>): string | undefined {
-  if (unfitApiKey !== undefined) return `No version of ${nameApi(unfitApiKey)} fits these bytes.`
+  if (unfitApiKey !== undefined) return `No version of ${apiName(unfitApiKey)} fits these bytes.`
   if (isHinted && spec.apiKey === undefined) return 'Decoded in this format because the surrounding text names it.'
-  return isHinted && `Decoded as ${nameApi(spec.apiKey)} because the surrounding text names that API.`
+  return isHinted && `Decoded as ${apiName(spec.apiKey!, spec.version)} because the surrounding text names that API.`
 }

@@ -1,5 +1,6 @@
 /** A frame as one line of JSON, which names its API and version beside its bytes. `findFrames` reads these lines again. */
 import { hexEncode } from '../../bytes/hex.ts'
+import { apiName } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
 import type { Side } from '../../frame/header.ts'
 
@@ -12,4 +13,10 @@ export interface LinedFrame {
 
 /** Without a line break. */
 export const frameLine = ({ side, apiKey, version, bytes }: LinedFrame): string =>
-  JSON.stringify({ dir: side, apiKey, apiName: getApi(apiKey)?.name, version, hex: hexEncode(bytes) })
+  JSON.stringify({
+    dir: side,
+    apiKey,
+    apiName: getApi(apiKey) && apiName(apiKey, version),
+    version,
+    hex: hexEncode(bytes),
+  })

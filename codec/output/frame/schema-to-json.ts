@@ -88,7 +88,7 @@ function messageProperties(schema: MessageSchema): Property[] {
     ...when(schema.apiKey !== undefined, 'apiKey', schema.apiKey),
     ['type', schema.type],
     ...when(schema.listeners !== undefined, 'listeners', schema.listeners),
-    ['name', schema.name],
+    ['name', schema.draftName ?? schema.name],
     ['validVersions', versions(schema.validVersions)],
     ...when(schema.deprecatedVersions !== undefined, 'deprecatedVersions', versions(schema.deprecatedVersions ?? null)),
     ['flexibleVersions', versions(schema.flexibleVersions)],

@@ -5,7 +5,7 @@ import { isUnderReplicated, UNDER_REPLICATED } from '../../analysis/facts/under-
 import { crc32 } from '../../bytes/crc32.ts'
 import { crc32c } from '../../bytes/crc32c.ts'
 import { hexDigits } from '../../bytes/hex.ts'
-import { getApi } from '../../catalog/apis.ts'
+import { getApi, namesAt } from '../../catalog/apis.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { messageOfShape } from '../../layout/shape.ts'
 import type { Value } from '../../schema/types.ts'
@@ -50,7 +50,11 @@ export function meaningOf(layout: Layout, row: number): string | undefined {
 export function meaningOfValue(layout: Layout, row: number, value: Value): string | undefined {
   const { words, label, role, meaning, names } = layout.shape(row)
   if (meaning ?? names) return meaning?.(value) ?? names?.[Number(value)]
-  if (label === 'request_api_key') return getApi(Number(value))?.name
+  if (label === 'request_api_key') {
+    const api = getApi(Number(value))
+    // In an Envelope, the subject's version is that of another API.
+    return api && namesAt(api, value === layout.subject.apiKey ? layout.subject.version : undefined).name
+  }
   if (role === 'opaque') return describeCompression(layout, row)
   if (isUnderReplicated(layout, row)) return UNDER_REPLICATED
   switch (words) {

@@ -1,5 +1,5 @@
 /** Names a frame by its spec: `Metadata v12 response`, `Record set`. */
-import { getApi } from '../../catalog/apis.ts'
+import { apiName } from '../../catalog/api-keys.ts'
 import { listFormats } from '../../frame/choose-format.ts'
 import { type Format, type FrameSpec, isOfMessage, isPart } from '../../frame/frame-spec.ts'
 import { findOwnVersion } from '../../frame/header.ts'
@@ -28,7 +28,7 @@ export function labelOfFormat(format: Format): string {
 export function specTitle(spec: FrameSpec, versions?: string): string {
   if (!isOfMessage(spec)) return labelOfFormat(spec.format)
   const { apiKey, version } = spec
-  const name = apiKey === undefined ? 'Unknown API' : (getApi(apiKey)?.name ?? `API ${String(apiKey)}`)
+  const name = apiKey === undefined ? 'Unknown API' : apiName(apiKey, version)
   const title = version === undefined ? name : `${name} ${versions ?? `v${String(version)}`}`
   return isPart(spec) ? `${labelOfFormat(spec.format)} of ${title}` : title
 }

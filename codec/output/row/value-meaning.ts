@@ -88,10 +88,11 @@ function ruleOf(layout: Layout, row: number): FieldMeaning | undefined {
   if (shape.words !== undefined) return MEANINGS.node(shape.words)
   const type = typeOf(shape)
   if (!shape.field || type === undefined || (shape.role !== 'field' && shape.role !== 'element')) return undefined
-  return MEANINGS.field(shape.field.name, type, () => {
+  const listNames = (): string[] => {
     const path = fieldPathOf(layout, row)
     return path ? [path.message, ...path.names] : []
-  })
+  }
+  return MEANINGS.field(shape.field.name, type, listNames, shape.field.schema.isOwn)
 }
 
 /** The type of a field as in schemas; undefined for types without tables. */

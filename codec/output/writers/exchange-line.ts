@@ -147,7 +147,7 @@ function nameOf({ list, request, response }: Exchange): string {
   if (apiKey < 0) return 'response without request'
   const version = list.version(frame)
   const files = unique(SIDES.map((side) => ownFileSuffix({ apiKey, version, side })))
-  return `${apiName(apiKey)} v${String(version)}${files.join('').replace(') (', ', ')}`
+  return `${apiName(apiKey, version)} v${String(version)}${files.join('').replace(') (', ', ')}`
 }
 
 function sizeText({ list }: Exchange, frame: number): string {

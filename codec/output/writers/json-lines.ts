@@ -1,6 +1,7 @@
 /** The frames of a list as the JSON Lines that docs/json-output.md documents. Programs depend on the names. */
 import type { Range } from '../../bytes/range.ts'
 import { visibleJson } from '../../bytes/visible-text.ts'
+import { apiName } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { MAX_PENDING } from '../../analysis/exchanges.ts'
 import type { FrameFacts } from '../../analysis/facts/frame-facts.ts'
@@ -130,7 +131,13 @@ export class JsonLines {
       dir: isTraffic ? side : null,
       n,
       apiKey,
-      apiName: !isMessage ? KIND_NAMES[kind] : apiKey === null ? 'Unpaired' : (getApi(apiKey)?.name ?? null),
+      apiName: !isMessage
+        ? KIND_NAMES[kind]
+        : apiKey === null
+          ? 'Unpaired'
+          : getApi(apiKey)
+            ? apiName(apiKey, list.version(index))
+            : null,
       version: isKnown ? list.version(index) : null,
       schemaFile: apiKey === null ? undefined : findOwnVersion({ apiKey, side, version: list.version(index) })?.file,
       ...(list.guessed.has(index) && { confidence: 'could be' }),

@@ -16,7 +16,7 @@ import { closeOf, endsOf, inFrame, step } from '../evidence.ts'
 import { findOwnVersion } from '../../../frame/header.ts'
 
 export const titleOf = (list: FrameList, frame: number): string =>
-  `${apiName(list.apiKey(frame))} v${String(list.version(frame))}`
+  `${apiName(list.apiKey(frame), list.version(frame))} v${String(list.version(frame))}`
 
 /** Whether Kafka 4 no longer has this version, or its whole API. */
 function isBeforeKafka4(apiKey: number, version: number): boolean {
