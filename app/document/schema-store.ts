@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { createStore } from 'zustand/vanilla'
 import { NO_SCHEMAS, type Layout, type Schemas, type SchemaSources } from '../../codec/index.ts'
 import { viewStore } from '../ui/view-store.ts'
+import type { ByteDocument } from './byte-document.ts'
 
 interface SchemaState {
   readonly sources: Required<SchemaSources>
@@ -11,7 +12,7 @@ interface SchemaState {
   /** The ids and topics that the dialog offers a choice for, such as `id:12` and `value:orders`. */
   readonly targets: readonly string[]
   /** Names the user's message schema above a frame. It comes with the code for such schemas. */
-  readonly ownSchemaLine?: ReactNode
+  readonly ownSchemaLine?: (partner: ByteDocument | undefined) => ReactNode
   /** The same above the overview of a capture with these APIs. */
   readonly renderCaptureLine?: (apis: readonly { readonly apiKey: number }[]) => ReactNode
 }

@@ -1,9 +1,10 @@
 /** The user's own message schemas: editing one, adding files, and what links and stored documents keep of them. */
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
-import { type Browser, expect, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { chooseFiles } from '../support/choose-files.ts'
 import { expectHex, expectValue, hex, more, openApi, showSide, showView, tree, type } from '../support/editor.ts'
+import { editSchema, openFresh, panel, press, schemaLine, share, textBox } from '../support/own-schemas.ts'
 import { box, causes, paste, pressPaste, verdict } from '../support/paste.ts'
 import { freshTest as test } from '../support/shared-tab.ts'
 import { expectStored } from '../support/stored-documents.ts'
@@ -15,18 +16,6 @@ const [RESERVE, RESERVED, HEARTBEAT_V5] = readFileSync(`${FOLDER}/frames.txt`, '
 const KAFKA_HEARTBEAT = '00000019 000c 0004 00000009 000473686f70 00 0267 00000001 026d 00 00'
 const ZONE = '{ "name": "Zone", "type": "string", "versions": "4+", "taggedVersions": "4+", "tag": 7 },'
 
-const schemaLine = (page: Page) => page.getByRole('note', { name: 'Schema' }).first()
-const panel = (page: Page) => page.getByRole('region', { name: /^Message schema of \w+Request/ })
-const textBox = (page: Page) => panel(page).getByRole('textbox')
-const press = (page: Page, name: string) => panel(page).getByRole('button', { name, exact: true }).click()
-
-async function editSchema(page: Page, from: string | RegExp, to: string): Promise<void> {
-  await showView(page, 'Schema')
-  if (!(await textBox(page).isVisible())) await press(page, 'Edit')
-  await textBox(page).fill((await textBox(page).inputValue()).replace(from, to))
-  await press(page, 'Apply')
-}
-
 const widenGeneration = (page: Page) => editSchema(page, /("GenerationId", "type": )"int32"/, '$1"int64"')
 
 async function addFiles(page: Page, files: string[]): Promise<void> {
@@ -35,22 +24,9 @@ async function addFiles(page: Page, files: string[]): Promise<void> {
   await expect(page.getByRole('dialog')).toContainText('Requests and responses')
 }
 
-async function share(page: Page): Promise<string> {
-  await page.getByRole('button', { name: 'Share', exact: true }).click()
-  const link = await page.getByRole('textbox', { name: 'Link' }).inputValue()
-  await page.keyboard.press('Escape')
-  return link
-}
-
-async function openFresh(browser: Browser, link: string): Promise<Page> {
-  const page = await browser.newPage()
-  await page.goto(link)
-  return page
-}
-
 test.beforeEach(({ page }) => void page.on('pageerror', (error) => expect(error).toBeUndefined()))
 
-test('adds a tagged field to Heartbeat, sets it, and shares it', async ({ page, browser }) => {
+test('adds a tagged field to Heartbeat, sets it, and shares it', { tag: '@root' }, async ({ page, browser }) => {
   await openApi(page, 'Heartbeat', '?v=4&values=example')
   await editSchema(page, '"fields": [', `"fields": [${ZONE}`)
   await expect(schemaLine(page)).toContainText('Decoded by your schema HeartbeatRequest.edited.json')
@@ -116,7 +92,7 @@ test('a forgotten experiment neither spoils a later paste nor the course', async
   await expect(page.getByRole('main')).not.toContainText('INT64')
 })
 
-test('decodes, edits and shares an API of the user’s own', async ({ page, browser }) => {
+test('decodes, edits and shares an API of the user’s own', { tag: '@root' }, async ({ page, browser }) => {
   await addFiles(page, NEW_API)
   await paste(page, `${RESERVE}\n${RESERVED!}`)
   await expect(page.getByRole('main')).toContainText('ReserveSeats v1')
@@ -136,12 +112,19 @@ test('decodes, edits and shares an API of the user’s own', async ({ page, brow
   await expect.poll(async () => (await hex(page, 'request')).length).toBe(before.length + 4 * seats)
   await showView(page, 'Schema')
   await press(page, 'Edit')
-  await press(page, 'Reset')
+  await press(page, 'Discard edit')
+  await expect(panel(page).getByRole('alert')).toContainText('Then ReserveSeatsRequest.json decides again')
+  await press(page, 'Discard')
   await showView(page, 'Grid')
   await expectHex(page, 'request', before)
 
   await type(page, 'request', 'body.Show', 'galas')
   const link = await share(page)
+  const shared = await openFresh(browser, link)
+  await expectValue(shared, 'request', 'body.Show', 'galas')
+  await type(shared, 'request', 'body.Show', 'proms')
+  await expect.poll(() => hex(shared, 'request')).toContain('70726f6d73')
+  await shared.close()
   const embed = await openFresh(browser, link.replace('?', '?embed&'))
   await expect(embed.getByRole('main')).toContainText('galas')
   await expect(embed.getByRole('heading', { level: 1 })).toContainText('ReserveSeatsRequest.json')
@@ -166,7 +149,7 @@ test('names a pasted schema after its message, also with sorted keys, and while 
   await expect(schemaLine(page)).toContainText('pasted-BookRequest.json')
 })
 
-test('a stored document keeps the files that it uses', async ({ page }) => {
+test('a stored document keeps the files that it uses', { tag: '@root' }, async ({ page }) => {
   await addFiles(page, NEW_API)
   await page.getByRole('link', { name: 'ReserveSeats v0-1 request' }).click()
   await type(page, 'request', 'body.Show', 'opera')

@@ -2,6 +2,7 @@
 import {
   formatQuantity,
   getApi,
+  inRange,
   type MessageCompiler,
   type SchemaFile,
   type SchemaProblem,
@@ -17,6 +18,7 @@ import {
   hasApi,
   hasOwnFiles,
   isEdit,
+  isSameFile,
   type Layers,
   listFilesInUse,
   nameEdit,
@@ -150,7 +152,8 @@ export type EditResult =
 export async function tryEdit(edited: Edited, text: string): Promise<EditResult> {
   const compiler = await loadCompiler()
   const { apiKey, side } = edited
-  const file = { name: nameEdit(getApi(apiKey)![side]), text }
+  const api = getApi(apiKey)!
+  const file = { name: nameEdit((api.draft ?? api)[side]), text }
   const alone = compiler.compileMessages([file])
   const refuse = (message: string): EditResult => ({ error: { file: file.name, severity: 'error', message } })
   if (!compiler.findSubject(file) && alone.problems[0]) return { error: alone.problems[0] }
@@ -171,7 +174,8 @@ export async function tryEdit(edited: Edited, text: string): Promise<EditResult>
   const own = problems.filter((problem) => problem.file === file.name)
   const error = own.find(({ severity }) => severity === 'error')
   if (error) return { error }
-  const versions = used.find(({ source }) => source.name === file.name)?.versions ?? []
+  const now = used.filter(({ source }) => source.name === file.name)
+  const versions = now[0]?.versions ?? []
   if (versions.length === 0 && !isKafkaApi(apiKey)) return refuse('"validVersions" must have a version.')
   const hasNewLayout = !compiler.hasSameLayouts(edited, catalog)
   const apply = (): void => changeLayers(layers)
@@ -179,36 +183,53 @@ export async function tryEdit(edited: Edited, text: string): Promise<EditResult>
     ...((versions.length > 0 || hasNewLayout) && { apply }),
     versions,
     hasNewLayout,
-    warnings: own.map(({ message }) => message),
+    // The Schema view itself shows the one that has a line.
+    warnings: [
+      ...own.flatMap(({ line, message }) => (line === undefined ? message : [])),
+      compiler.describeUnmasked(now) ?? [],
+    ].flat(),
   }
 }
 
-/** The file that is in use for a message, if any. */
-const findFileOf = (edited: Edited): SchemaFile | undefined =>
-  messageSchemas.getState().compiled?.used.find(({ apiKey, side }) => apiKey === edited.apiKey && side === edited.side)
-    ?.source
-
-/** Takes back the edit of a message; without one, goes back to Kafka's schema. Undefined if there is nothing to go back to. */
-export function findReset(edited: Edited): (() => void) | undefined {
-  const { compiler } = messageSchemas.getState()
-  if (!compiler) return undefined
-  const { apiKey, side } = edited
-  const edit = listFilesInUse(compiler, readLayers()).find((file) => isEdit(file) && isFileOf(edited, file))
-  if (!edit) return findFileOf(edited) && isKafkaApi(apiKey) ? () => returnToKafka(apiKey) : undefined
-  const layers = changeFilesOf(apiKey, (files) => files.filter(({ name }) => name !== edit.name))
-  const hasEarlier = isKafkaApi(apiKey) || listFilesInUse(compiler, layers).some((file) => isFileOf(edited, file))
-  return hasEarlier ? () => changeUndoably(layers, `The edit of ${getApi(apiKey)![side]} is taken back.`) : undefined
+/** What discarding the applied edit of a message would do. */
+export interface Discard {
+  readonly edit: SchemaFile
+  /** The file that then decides the message; undefined for Kafka's schema. */
+  readonly earlier: SchemaFile | undefined
+  readonly hasVersion: (version: number) => boolean
+  readonly run: () => void
 }
 
-/** The files stay in the schema dialog. Those of a link or of the CLI are only left out for this document. */
+/** Undefined if the message has no edit, or nothing to go back to. */
+export function findDiscard(edited: Edited): Discard | undefined {
+  const { compiler } = messageSchemas.getState()
+  const { apiKey } = edited
+  const edit = compiler && listFilesInUse(compiler, readLayers()).find((file) => isEdit(file) && isFileOf(edited, file))
+  if (!edit) return undefined
+  const layers = changeFilesOf(apiKey, (files) => files.filter(({ name }) => name !== edit.name))
+  const files = listFilesInUse(compiler, layers)
+  const earlier = files.find((file) => isFileOf(edited, file))
+  if (!earlier && !isKafkaApi(apiKey)) return undefined
+  const hasVersion = (version: number): boolean =>
+    withCatalog(compiler.compileMessages(files).catalog, () => inRange(getApi(apiKey)?.versions ?? null, version))
+  return { edit, earlier, hasVersion, run: () => changeUndoably(layers, `Discarded ${edit.name}`) }
+}
+
+export const HIDDEN_VALUES_LOSS =
+  'The values that version steps have hidden will stay only in Recent documents, and Undo will start anew.'
+
+/** The files stay in the schema dialog, switched off, also a link's. The CLI's are only left out for this document. */
 export function returnToKafka(apiKey: number): void {
   const layers = readLayers()
   const isBorrowed = hasOwnFiles(getCompiler(), layers, apiKey) || hasApi(getCompiler(), layers.ofCli, apiKey)
-  const change = isBorrowed ? { setAside: [...layers.setAside, apiKey] } : { stored: switchOff(layers.stored, apiKey) }
-  changeUndoably(
-    { ...change, kept: withoutApi(layers.kept, apiKey) },
-    `${getApi(apiKey)!.name} has Kafka’s schema again.`,
-  )
+  const isListed = (file: SchemaFile): boolean =>
+    [...layers.stored, ...layers.ofCli].some((other) => isSameFile(file, other))
+  const ofLink = layers.kept.filter((file) => keyOf(file) === apiKey && !isListed(file))
+  const change = isBorrowed
+    ? { setAside: [...layers.setAside, apiKey], stored: storeFirst(layers.stored, switchOff(ofLink, apiKey)) }
+    : { stored: switchOff(layers.stored, apiKey) }
+  const { name } = withCatalog(undefined, () => getApi(apiKey)!)
+  changeUndoably({ ...change, kept: withoutApi(layers.kept, apiKey) }, `${name} has Kafka’s schema again.`)
 }
 
 /** For a document whose bytes fit only Kafka's schema. */

@@ -19,13 +19,10 @@ export function MessageFiles({ onLeave }: { readonly onLeave: () => void }) {
     ...ofCli.map((file) => ({ ...file, origin: 'from the CLI' })),
     ...stored,
   ]
-  const problems = new Map(
-    [...report.problems, ...(compiled?.problems ?? [])].map((problem) => [
-      formatSchemaProblem(problem),
-      problem.severity,
-    ]),
+  const distinct = new Map(
+    [...report.problems, ...(compiled?.problems ?? [])].map((problem) => [formatSchemaProblem(problem), problem]),
   )
-  if (!compiler || (files.length + problems.size === 0 && report.text === '')) return null
+  if (!compiler || (files.length + distinct.size === 0 && report.text === '')) return null
   const remove = (removed: readonly SchemaFile[]): void => {
     title.current?.focus()
     reportStore.setState(reportStore.getInitialState())
@@ -48,9 +45,9 @@ export function MessageFiles({ onLeave }: { readonly onLeave: () => void }) {
         )}
       </header>
       {report.text !== '' && <p role="status">{report.text}</p>}
-      {[...problems].map(([problem, severity]) => (
-        <p key={problem} className={severity === 'error' ? 'is-error' : undefined}>
-          {problem}
+      {compiler.limitProblems([...distinct.values()]).map((problem) => (
+        <p key={formatSchemaProblem(problem)} className={problem.severity === 'error' ? 'is-error' : undefined}>
+          {formatSchemaProblem(problem)}
         </p>
       ))}
       <ul className="schemas-messages">

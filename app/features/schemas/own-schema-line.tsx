@@ -1,12 +1,14 @@
 /** Above a frame or a capture: the user's file that decides it, and the way back to Kafka's schema. */
-import { type ReactNode, useEffect } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { type Layout, messageOfShape, type SchemaFile, unique, visibleText } from '../../../codec/index.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
 import { showSchemaDialog } from '../../document/schema-store.ts'
 import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
+import { hidesValues } from '../../document/source.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { Phrase } from '../../ui/phrase.tsx'
-import { isKafkaApi, returnToKafka, returnToUsualFiles, setAside } from './message-commands.ts'
+import { HIDDEN_VALUES_LOSS, isKafkaApi, returnToKafka, returnToUsualFiles, setAside } from './message-commands.ts'
 import { hasApi, hasOwnFiles, listUsualFiles } from './message-layers.ts'
 import { messageSchemas } from './message-library.ts'
 import './own-schema-line.css'
@@ -29,7 +31,7 @@ function setAsideIfWrong({ subject: { apiKey = -1 }, problems }: Layout): void {
   if (!isMeantForDocument && !isCapture()) setAside(apiKey)
 }
 
-export function OwnSchemaLine() {
+export function OwnSchemaLine({ partner }: { readonly partner: ByteDocument | undefined }) {
   const { document } = useShownBytes()
   const layout = useDocument(document, (state) => state.layout)
   const state = useStore(messageSchemas)
@@ -43,17 +45,16 @@ export function OwnSchemaLine() {
   if (!compiler) return null
   const isOfApi = (file: SchemaFile): boolean => compiler.findSubject(file)?.apiKey === apiKey
   const usual = listUsualFiles(compiler, state).filter(isOfApi)
+  const hasHiddenValues = (): boolean => [document, partner].some((one) => one && hidesValues(one.source()))
   const mineButton = usual.length > 0 && (
-    <button type="button" onClick={() => returnToUsualFiles(apiKey)}>
-      Use my schema
-    </button>
+    <SwitchButton label="Use my schema" run={() => returnToUsualFiles(apiKey)} mustAsk={hasHiddenValues} />
   )
   if (schema) {
     const isKept = hasOwnFiles(compiler, state, apiKey)
     return (
       <Line lead={`Decoded by ${isKept ? 'this document’s' : 'your'} schema`} names={[schema.own!.file]}>
         {isKept && mineButton}
-        <KafkaButton apiKey={apiKey} />
+        <KafkaButton apiKey={apiKey} mustAsk={hasHiddenValues} />
       </Line>
     )
   }
@@ -82,15 +83,46 @@ export function CaptureSchemaLine({ apis }: { readonly apis: readonly { readonly
   )
 }
 
-function KafkaButton({ apiKey }: { readonly apiKey: number }) {
+interface SwitchButtonProps {
+  readonly label: string
+  readonly run: () => void
+  /** Whether another schema would cost the values that version steps have hidden. */
+  readonly mustAsk?: (() => boolean) | undefined
+}
+
+function SwitchButton({ label, run, mustAsk }: SwitchButtonProps) {
+  const [isAsking, setAsking] = useState(false)
+  const button = useRef<HTMLButtonElement>(null)
+  const close = (): void => {
+    setAsking(false)
+    button.current?.focus()
+  }
+  const confirm = (): void => {
+    close()
+    run()
+  }
   return (
-    isKafkaApi(apiKey) && (
-      <button type="button" onClick={() => returnToKafka(apiKey)}>
-        Use Kafka’s schema
+    <>
+      <button ref={button} type="button" onClick={() => (mustAsk?.() ? setAsking(true) : run())}>
+        {label}
       </button>
-    )
+      {isAsking && (
+        <div className="own-schema-question">
+          <p role="alert">{HIDDEN_VALUES_LOSS}</p>
+          <button type="button" autoFocus onClick={confirm}>
+            Switch anyway
+          </button>
+          <button type="button" onClick={close}>
+            Cancel
+          </button>
+        </div>
+      )}
+    </>
   )
 }
+
+const KafkaButton = ({ apiKey, mustAsk }: { readonly apiKey: number } & Pick<SwitchButtonProps, 'mustAsk'>) =>
+  isKafkaApi(apiKey) && <SwitchButton label="Use Kafka’s schema" run={() => returnToKafka(apiKey)} mustAsk={mustAsk} />
 
 const MAX_NAMES = 3
 

@@ -29,7 +29,7 @@ let borrowed = { ...readSchemaSet('sessionStorage') }
 let compiling = Promise.resolve()
 
 schemaStore.setState({
-  ownSchemaLine: createElement(OwnSchemaLine),
+  ownSchemaLine: (partner) => createElement(OwnSchemaLine, { partner }),
   renderCaptureLine: (apis) => createElement(CaptureSchemaLine, { apis }),
 })
 

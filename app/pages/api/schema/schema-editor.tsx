@@ -1,9 +1,15 @@
 /** The Schema view as a text box. Apply makes its text the schema of the message. */
 import { type KeyboardEvent, useId, useRef, useState } from 'react'
-import { type SchemaProblem, type Side, SIDES, sumOf } from '../../../../codec/index.ts'
+import { namesAt, type SchemaProblem, type Side, SIDES, sumOf, visibleText } from '../../../../codec/index.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { hidesValues } from '../../../document/source.ts'
-import { type EditResult, findReset, tryEdit } from '../../../features/schemas/message-commands.ts'
+import {
+  type Discard,
+  type EditResult,
+  findDiscard,
+  HIDDEN_VALUES_LOSS,
+  tryEdit,
+} from '../../../features/schemas/message-commands.ts'
 import { Button } from '../../../ui/button.tsx'
 import { say } from '../../../ui/messages.ts'
 import { type EditorExchange, useExchange } from '../exchange.ts'
@@ -27,13 +33,22 @@ interface Question {
 
 /** What a change of the schema would cost, as a sentence. Undefined if nothing. */
 function describeLoss(exchange: EditorExchange): string | undefined {
-  if (SIDES.some((side) => hidesValues(exchange[side].source())))
-    return 'The values that version steps have hidden will stay only in Recent documents, and Undo will start anew.'
+  if (SIDES.some((side) => hidesValues(exchange[side].source()))) return HIDDEN_VALUES_LOSS
   const { canUndo, canRedo } = exchange.history.store.getState()
   return canRedo || (canUndo && exchange.hasEdits()) ? 'Your edited bytes stay, but Undo will start anew.' : undefined
 }
 
-const NO_NEW_LAYOUT = 'Names, descriptions, defaults and left-out tags are no part of a layout.'
+function describeDiscard({ edit, earlier, hasVersion }: Discard, exchange: EditorExchange, hasTyped: boolean): string {
+  const version = exchange.version()
+  const next = earlier ? visibleText(earlier.name) : 'Kafka’s schema'
+  const typing = hasTyped ? ', and what you have typed since' : ''
+  const deleted = `This deletes your applied edit, ${visibleText(edit.name)}${typing}. Then ${next} decides again.`
+  if (hasVersion(version)) return [deleted, describeLoss(exchange)].filter(Boolean).join(' ')
+  const frames = exchange.hasEdits() ? ', so your edited frames will stay only in Recent documents' : ''
+  return `${deleted} It has no v${version}${frames}.`
+}
+
+const NO_NEW_LAYOUT = 'Names of fields, descriptions, defaults and left-out tags are no part of a layout.'
 
 export function SchemaEditor({ side, text, original, hasFocus }: SchemaEditorProps) {
   const exchange = useExchange()
@@ -85,15 +100,13 @@ export function SchemaEditor({ side, text, original, hasFocus }: SchemaEditorPro
     else if (result.apply && text !== original) ask('Apply anyway', () => finish(result))
     else setNote({ text: `This changes no layout, so nothing was applied. ${NO_NEW_LAYOUT}`, isError: false })
   }
-  const reset = (): void => {
-    const undoEdit = findReset({ apiKey, side })
+  const discard = findDiscard({ apiKey, side })
+  const askToDiscard = (found: Discard): void => {
     const run = (): void => {
       closeDraft(message)
-      undoEdit?.()
+      found.run()
     }
-    const loss = [text !== original && 'What you have typed since will be gone.', undoEdit && describeLoss(exchange)]
-    if (loss.some(Boolean)) ask('Reset anyway', run, loss.filter(Boolean).join(' '))
-    else run()
+    ask('Discard', run, describeDiscard(found, exchange, text !== original))
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
@@ -112,7 +125,7 @@ export function SchemaEditor({ side, text, original, hasFocus }: SchemaEditorPro
         ref={box}
         className="schema-text"
         translate="no"
-        aria-label={`Schema of ${message}`}
+        aria-label={`Schema of ${namesAt(exchange.api, exchange.version())[side]}`}
         aria-invalid={note?.isError === true}
         aria-describedby={noteId}
         autoFocus={hasFocus}
@@ -135,7 +148,7 @@ export function SchemaEditor({ side, text, original, hasFocus }: SchemaEditorPro
             {question.label}
           </Button>
           <Button variant="line" onClick={cancelQuestion}>
-            Cancel
+            Keep editing
           </Button>
         </div>
       ) : (
@@ -143,9 +156,14 @@ export function SchemaEditor({ side, text, original, hasFocus }: SchemaEditorPro
           <Button variant="solid" onClick={() => void apply()}>
             Apply
           </Button>
-          <Button variant="line" onClick={reset}>
-            Reset
+          <Button variant="line" onClick={() => closeDraft(message)}>
+            Cancel
           </Button>
+          {discard && (
+            <Button variant="line" className="schema-discard" onClick={() => askToDiscard(discard)}>
+              Discard edit
+            </Button>
+          )}
         </div>
       )}
     </>

@@ -33,7 +33,7 @@ import { Phrase } from '../../../ui/phrase.tsx'
 import { showRows } from '../../../ui/show-rows.ts'
 import { loadSchemaLibrary } from '../../../features/schemas/start-schemas.ts'
 import { lazyPart } from '../../../ui/lazy-part.tsx'
-import { closeDraft, schemaDrafts, writeDraft } from './schema-drafts.ts'
+import { schemaDrafts, writeDraft } from './schema-drafts.ts'
 import './schema-panel.css'
 
 const SchemaEditor = lazyPart(
@@ -137,7 +137,8 @@ export function SchemaPanel({ side }: { readonly side: Side }) {
   const tabStop = lines.findIndex(({ text, path }) => isField(text, path) && path?.join('.') === chosen)
   const { lo, hi } = schema.validVersions!
   // A file can decide other versions than this one, and has its comments.
-  const original = getMessage(api[side]).source ?? schemaToJson(getKafkaMessage(api[side]), about)
+  const { source, buildWarning } = getMessage(api[side])
+  const original = source ?? schemaToJson(getKafkaMessage(api[side]), about)
   const editButton = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     if (draft === undefined && schemaDrafts.getState().closed === schema.name) editButton.current?.focus()
@@ -149,19 +150,20 @@ export function SchemaPanel({ side }: { readonly side: Side }) {
     writeDraft(schema.name, original)
   }
   const name = schema.own?.file ?? `${schema.name}.json`
+  const label = `Message schema of ${schema.draftName ?? schema.name}`
+  const warning = buildWarning !== undefined && (
+    <p className="schema-warning" role="status">
+      {buildWarning}
+    </p>
+  )
 
   if (draft !== undefined)
     return (
-      <section className="schema-panel" aria-label={`Message schema of ${schema.name}`}>
+      <section className="schema-panel" aria-label={label}>
         <div className="schema-head">
           <code>{name}</code>
-          <span />
-          {draft === original && (
-            <button type="button" onClick={() => closeDraft(schema.name)}>
-              Close
-            </button>
-          )}
         </div>
+        {warning}
         <Suspense>
           <SchemaEditor side={side} text={draft} original={original} hasFocus={isOpening} />
         </Suspense>
@@ -169,7 +171,7 @@ export function SchemaPanel({ side }: { readonly side: Side }) {
     )
 
   return (
-    <section className="schema-panel" aria-label={`Message schema of ${schema.name}`}>
+    <section className="schema-panel" aria-label={label}>
       <div className="schema-head">
         <code>{name}</code>
         <span>
@@ -183,6 +185,7 @@ export function SchemaPanel({ side }: { readonly side: Side }) {
           Edit
         </button>
       </div>
+      {warning}
       <div ref={list} className="schema-lines" tabIndex={firstField < 0 ? 0 : undefined} onKeyDown={walk}>
         {lines.map(({ text, path, present }, i) => {
           const indent = { '--line-indent': text.search(/\S/) } as CSSProperties
