@@ -1,6 +1,6 @@
 /**
  * The one rule for keys, shared by the trees, the tables and the Fields view: while an editable field is selected, a
- * character, Backspace or a paste that is no frame goes into its value, as in a spreadsheet. Keys that people press while
+ * character or Backspace goes into its value, as in a spreadsheet. Keys that people press while
  * they only read, such as Space, start no edit.
  *
  * The editor gets the focus during `keydown`, so the browser itself types the character. The accent of a dead key is
@@ -175,10 +175,14 @@ export function copyFromSelection(event: ClipboardEvent): void {
   warnOfMasks(value.document.store.getState(), value.layout.content(value.row) ?? new Uint8Array())
 }
 
-/** Returns whether the paste was taken. A frame is handed on to the page, and a schema is left to it. */
+/**
+ * Returns whether the paste was taken. It is only while the view has the focus: a selection outlasts the work on its
+ * value. A frame is handed on to the page, and a schema is left to it.
+ */
 export function pasteIntoSelection(event: ClipboardEvent): boolean {
   const text = event.clipboardData?.getData('text/plain') ?? ''
-  const value = findView(event)?.findValue()
+  const view = findView(event)
+  const value = view?.element.contains(document.activeElement) ? view.findValue() : undefined
   const part = findCopiedPart(text)
   if (!value || text === '' || (!part && looksLikeSchema(text))) return false
   event.preventDefault()
