@@ -12,7 +12,7 @@ test("one topic's id is lost and the other's set aside, each in its own sentence
   await frame.set('body.Topics[0].Topic', 'mine')
   expect(noticeOf(frame.step(12))).toBe(
     "The request has lost TopicId in Topics where the topic's name was changed. Undo goes back. " +
-      'The v12 request cannot carry TopicId of the other elements. Changing back restores the values. ' +
+      'The v12 request cannot carry TopicId of the other elements. Changing back restores only those values. ' +
       'Topic in the request is made up, so a broker will not know it.',
   )
   expect(frame.step(18).list('TopicId')).toEqual([expect.not.stringMatching(IDS[0]!), IDS[1]])

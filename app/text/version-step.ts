@@ -66,7 +66,8 @@ export function describeSteps(frames: readonly SteppedFrame[], { isStored = true
     }
   }
   if (lost.length > 0) lost.push('Undo goes back.')
+  const restored = lost.length > 0 ? 'only those values' : 'the values'
   if (losses.length > 0 && canRestore)
-    losses.push(`Changing back restores the values${isStored ? '' : ', until you reload'}.`)
+    losses.push(`Changing back restores ${restored}${isStored ? '' : ', until you reload'}.`)
   return [...new Set([...lost, ...losses, ...remarks])].join(' ') || null
 }
