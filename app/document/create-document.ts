@@ -31,6 +31,7 @@ import type { ByteDocument, DocumentState, Edits } from './byte-document.ts'
 import { fixedRanges, KnownSteps, previousValue, restoredRanges } from './change-marks.ts'
 import { changedRanges } from './changed-ranges.ts'
 import { createEditQueue } from './edit-queue.ts'
+import { followRows, followTyped, withTyped } from './edited-values.ts'
 import { hold, releaseAll } from './held-reading.ts'
 import { createHistory, type UndoHistory } from './history.ts'
 import { createRowOpener, type OpenedRow } from './opened-rows.ts'
@@ -140,7 +141,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   /** Without an `edit`, nothing says where elements have moved. */
   const decodeEdited = (
     before: Decoded,
-    next: Pick<DocumentSource, 'bytes' | 'spec' | 'formats'>,
+    next: Pick<DocumentSource, 'bytes' | 'spec' | 'formats' | 'typed'>,
     edit?: Edit,
   ): Decoded => {
     const after = decoded({ ...before, ...next })
@@ -184,7 +185,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     const spec = specAfter(before, result.bytes)
     let after = decodeEdited(
       before,
-      { bytes: result.bytes, spec, formats: formats ?? now.formats },
+      { bytes: result.bytes, spec, formats: formats ?? now.formats, typed: followTyped(before.typed, edit) },
       edit.also ? undefined : edit,
     )
     const next = toSource(after)
@@ -332,7 +333,8 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
         isBack || path === undefined
           ? null
           : { was: previousValue(base, { op: 'null', path }), lastEdit: { ...base, op: 'write' as const, path } }
-      const next = { bytes: isBack ? from.bytes : bytes, spec: specAfter(from, bytes), formats: before.formats }
+      const typed = path === undefined ? before.typed : withTyped(before.typed, path)
+      const next = { bytes: isBack ? from.bytes : bytes, spec: specAfter(from, bytes), formats: before.formats, typed }
       show(decodeEdited({ ...from, layout: base.layout }, next), { ...NO_MARKS, ...edit })
     },
     follow(bytes) {
@@ -354,6 +356,9 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     undo: () => history.undo(),
     redo: () => history.redo(),
   }
-  if (document.isStored) store.subscribe(noteSecrets)
+  if (document.isStored) {
+    store.subscribe(noteSecrets)
+    followRows(store)
+  }
   return document
 }

@@ -65,6 +65,8 @@ export interface DocumentSource {
   readonly formats: Formats
   /** What the frame was before the user edited it; absent if it has not been edited since it was last replaced. */
   readonly unedited?: Pick<DocumentSource, 'bytes' | 'spec'> | undefined
+  /** The paths of the values that the user has typed since then. */
+  readonly typed?: readonly string[] | undefined
   /** The version steps that led to it, the oldest first. Their frames have the values that this version lacks. */
   readonly steps?: readonly VersionStep[] | undefined
   /** Set if it comes from a record or a link in which asterisks had replaced secrets: their lengths, where known. */
@@ -74,14 +76,10 @@ export interface DocumentSource {
 }
 
 /** With every property, so that it can take the place of another source in a store. */
-export const toSource = ({ bytes, spec, formats, unedited, steps, maskedLengths }: DocumentSource): DocumentSource => ({
-  bytes,
-  spec,
-  formats,
-  unedited,
-  steps,
-  maskedLengths,
-})
+export function toSource(source: DocumentSource): DocumentSource {
+  const { bytes, spec, formats, unedited, typed, steps, maskedLengths } = source
+  return { bytes, spec, formats, unedited, typed, steps, maskedLengths }
+}
 
 export const isSameSource = (a: DocumentSource, b: DocumentSource): boolean =>
   sameBytes(a.bytes, b.bytes) &&

@@ -1,9 +1,9 @@
 /** The stored form of frames. Their secrets are masked, also in the frames that they were made from. */
-import { ASTERISK, decodeAs, isMasked, type Layout, maskBytes, sumOf, type VersionStep } from '../../codec/index.ts'
+import { ASTERISK, decodeAs, isMasked, maskBytes, sumOf, type VersionStep } from '../../codec/index.ts'
 import { describeEdits, MAX_LISTED_VALUES } from './edited-values.ts'
-import { findSecretsToMask, type ShownFrame } from './stored-secrets.ts'
+import { allowUnvetted, findSecretsToMask, type ShownFrame } from './stored-secrets.ts'
 import type { StoredInfo } from './stored-documents.ts'
-import { type DocumentSource, layoutOf, NO_FORMATS } from './source.ts'
+import { type DocumentSource, NO_FORMATS } from './source.ts'
 
 /** Its property names must not change. Releases up to 2.0.0 store only `bytes`, `formats` and, in a paste, `spec`. */
 export type StoredFrame = Omit<DocumentSource, 'topicNames'>
@@ -16,7 +16,7 @@ export class FrameWriter {
 
   /** For the start of a side, `shown` is what it has become. */
   write(frame: ShownFrame, shown = frame): StoredFrame {
-    const { spec, formats, unedited, steps } = frame
+    const { spec, formats, unedited, typed, steps } = frame
     const lengths = new Set(frame.maskedLengths)
     const masked = new Map<Uint8Array, Uint8Array>()
     const mask = (bytes: Uint8Array, own = spec): Uint8Array => {
@@ -37,12 +37,13 @@ export class FrameWriter {
       spec,
       formats,
       ...(unedited && { unedited: { bytes: mask(unedited.bytes, unedited.spec), spec: unedited.spec } }),
+      ...(unedited && typed && { typed }),
       ...(steps && { steps: steps.map((step) => ({ ...step, from: maskEnd(step.from), to: maskEnd(step.to) })) }),
       ...((lengths.size > 0 || frame.maskedLengths) && { maskedLengths: [...lengths] }),
     }
     this.#isMasked ||= lengths.size > 0
     const room = MAX_LISTED_VALUES - this.#values.length
-    if (unedited && room > 0) this.#values.push(...describeEdits(stored, layoutOfStored(stored, frame)).slice(0, room))
+    if (unedited && room > 0) this.#values.push(...describeEdits(stored, frame.bytes).slice(0, room))
     return stored
   }
 
@@ -59,17 +60,15 @@ export class FrameWriter {
   }
 }
 
-const layoutOfStored = (stored: StoredFrame, frame: ShownFrame): Layout =>
-  'layout' in frame && frame.bytes === stored.bytes ? frame.layout : layoutOf(stored)
-
 export const isStoredFrame = (frame?: Partial<StoredFrame>): boolean =>
   frame === undefined || (frame.bytes instanceof Uint8Array && frame.formats instanceof Map)
 
 /** Documents compare their formats by identity, which the storage does not keep. */
-export const readFrame = (frame: StoredFrame): DocumentSource => ({
-  ...frame,
-  formats: frame.formats.size > 0 ? frame.formats : NO_FORMATS,
-})
+export function readFrame(frame: StoredFrame): DocumentSource {
+  allowUnvetted(frame.bytes)
+  if (frame.unedited) allowUnvetted(frame.unedited.bytes)
+  return { ...frame, formats: frame.formats.size > 0 ? frame.formats : NO_FORMATS }
+}
 
 /** What a record has of a frame, to tell whether that has changed. */
 export const listParts = ({ bytes, spec, formats, steps, unedited }: DocumentSource): unknown[] => [

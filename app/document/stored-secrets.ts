@@ -1,4 +1,7 @@
-/** The bytes of a frame that must not be stored. What is only not known to be harmless is stored whole. */
+/**
+ * The bytes of a frame that must not be stored: all that the page masks. A value that is only not known to be harmless
+ * is stored whole if the user has typed or kept it, or if a record had it so.
+ */
 import {
   crc32c,
   findSecrets,
@@ -70,13 +73,30 @@ const getLayout = (frame: ShownFrame): Layout => ('layout' in frame ? frame.layo
 /** Each save has the same earlier frames again, and nearly all have no secret. */
 const withoutSecrets = new WeakMap<Uint8Array, DocumentSource['formats']>()
 
+const withAllowedValues = new WeakSet<Uint8Array>()
+
+/** Lets the unvetted values of a frame be stored, also in what is made from it. */
+export const allowUnvetted = (bytes: Uint8Array): void => void withAllowedValues.add(bytes)
+
+/** Those of some unvetted values that `shown` has had since it came into the page. */
+function listUntyped(unvetted: readonly Range[], layout: Layout, shown: ShownFrame): readonly Range[] {
+  const origin = shown.unedited ?? shown
+  if (unvetted.length === 0 || withAllowedValues.has(origin.bytes)) return []
+  if (origin.bytes === layout.bytes) return unvetted
+  const first = layoutOf({ ...origin, formats: shown.formats })
+  const values = new Set<string>()
+  for (let row = 0; row < first.rowCount; row++) if (first.isLeaf(row)) values.add(describeRow(first, row))
+  return unvetted.filter(({ start }) => values.has(describeRow(layout, layout.at(start))))
+}
+
 /** `frame` is `shown` itself, or one that it was made from. */
 export function findSecretsToMask(frame: ShownFrame, shown: ShownFrame): Range[] {
   if (recognisedLate.size === 0 && withoutSecrets.get(frame.bytes) === frame.formats) return []
   const layout = getLayout(frame)
   const all = 'layout' in frame ? documentSecrets(frame) : findSecrets(layout)
   if (all.length === 0 && frame.formats.size === 0) withoutSecrets.set(frame.bytes, frame.formats)
-  const own = all.filter(isSecret)
+  const unvetted = all.filter((range) => !isSecret(range))
+  const own = [...all.filter(isSecret), ...listUntyped(unvetted, layout, shown)]
   const late = frame === shown ? [] : findLateSecrets(layout, shown)
   return [...own, ...findChosenSecrets(layout, frame.formats), ...late]
 }

@@ -35,14 +35,14 @@ function findRemake({ bytes, steps, spec: { apiKey, side, version } }: WholeFram
 
 /** Undefined if the frame is broken. A response repeats `request`, which has the new version. */
 export function convertValues(frame: WholeFrame, version: number, request?: Uint8Array): WholeFrame | undefined {
-  const { bytes, spec, formats, maskedLengths } = frame
+  const { bytes, spec, formats, typed, maskedLengths } = frame
   const { format, side, apiKey } = spec
   const options = { api: getApi(apiKey)!, side, version, steps: frame.steps, request }
   const change = changeVersion({ bytes, version: spec.version }, options)
   if (!change) return undefined
   // Copies, because the way can lead back to a step of the editor, whose loss must then be told again.
   const steps = change.steps.length > 0 ? change.steps.map((step) => ({ ...step, to: { ...step.to } })) : undefined
-  const next = { bytes: change.bytes, spec: { format, side, apiKey, version }, formats, steps, maskedLengths }
+  const next = { bytes: change.bytes, spec: { format, side, apiKey, version }, formats, typed, steps, maskedLengths }
   if (!isOnlyStepped(frame)) return { ...next, unedited: markEdited(frame, next).unedited }
   // Values that are hidden exist nowhere else on the page, so they count as an edit while they are.
   const from = hidesValues(next) ? steps!.at(-1)!.from : undefined

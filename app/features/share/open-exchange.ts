@@ -149,6 +149,7 @@ export function openSentExchange(request: DocumentSource, attempt: SendAttempt):
       spec: { ...spec, side: 'request', version },
       formats: request.formats,
       unedited: request.unedited,
+      typed: request.typed,
       topicNames: request.topicNames,
     },
     response: sourceOfResponse(attempt.bytes, { bytes, spec }),

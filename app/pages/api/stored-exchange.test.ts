@@ -1,6 +1,7 @@
 /** What a record of the editor holds, and how those of earlier releases open. */
 import { afterEach, describe, expect, it } from 'vitest'
 import { encodeFrame, exampleFrame, getApi, type StructValue, utf8Encode } from '../../../codec/index.ts'
+import { listLayouts } from '../../document/schema-store.ts'
 import { type DocumentSource, NO_FORMATS } from '../../document/source.ts'
 import { lacksSecrets } from '../../document/stored-secrets.ts'
 import { BrowserTab, spellOut } from '../../testing/browser-tab.ts'
@@ -80,6 +81,20 @@ describe('the editor', () => {
     expect((await list())[0]!.values).toEqual(['MaxWaitMs 750', 'RackId "east"'])
     for (const path of ['body.MinBytes', 'body.MaxBytes', 'body.SessionId']) await set(exchange, path, 77)
     expect((await list())[0]!.values).toEqual(['MaxWaitMs 750', 'MinBytes 77', 'MaxBytes 77'])
+  })
+
+  it('names the typed key in a compressed batch, and no field that followed an edit', async () => {
+    const { exchange, list } = await createBrowser('api/Produce/?v=9&values=example')
+    const { request } = exchange
+    const findPath = (end: RegExp): string =>
+      listLayouts(request.store.getState())
+        .flatMap((layout) => Array.from({ length: layout.rowCount }, (_, row) => layout.path(row)))
+        .find((path) => end.test(path))!
+    await request.edit({ op: 'set', path: findPath(/\]\.attributes$/), value: 1 })
+    await request.openSmall()
+    await set(exchange, findPath(/\[0\]\.key$/), utf8Encode('mine'))
+    await request.edit({ op: 'insert', path: findPath(/\[0\]\.key$/).replace(/\[0\]\.key$/, ''), index: 0 })
+    expect((await list())[0]!.values).toEqual(['attributes 1', 'key "mine"'])
   })
 
   it('names no value that was overwritten in another version, and the words of a malformed frame', async () => {
