@@ -1,13 +1,10 @@
 /** A link that opens frames where their bytes can be changed. */
-import { hexEncode, type FrameSpec, type Side } from '../../../codec/index.ts'
-import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
+import { hexEncode, type Side } from '../../../codec/index.ts'
+import { NO_FORMATS, type DocumentSource, toSource } from '../../document/source.ts'
 import { isWholeFrame, openExchange } from './open-exchange.ts'
 
-interface ReadFrame {
-  readonly bytes: Uint8Array
-  readonly spec: FrameSpec
-  readonly formats?: DocumentSource['formats']
-}
+/** With its edits, which stay edits in the editor. */
+type ReadFrame = Pick<DocumentSource, 'bytes' | 'spec'> & Partial<DocumentSource>
 
 interface OpenLinkProps {
   readonly request: ReadFrame | undefined
@@ -26,7 +23,7 @@ export function OpenLink({ request, response, side, path, children = 'Open in ed
       className="open-link"
       href={`./?paste#hex=${frames.map(({ bytes }) => hexEncode(bytes)).join('%0A')}`}
       onClick={(event) => {
-        const sources = frames.map(({ bytes, spec, formats = NO_FORMATS }) => ({ bytes, spec, formats }))
+        const sources = frames.map((one) => toSource({ ...one, formats: one.formats ?? NO_FORMATS }))
         const [frame, partner] = side === 'response' ? sources.toReversed() : sources
         if (event.ctrlKey || event.metaKey || event.shiftKey || !frame || !isWholeFrame(frame)) return
         event.preventDefault()

@@ -5,6 +5,7 @@ import { markOpened } from '../../features/course/progress.ts'
 import { resetProgress } from '../../features/course/stored-progress.ts'
 import { find, renderApp, textOf } from '../../testing/render-app.tsx'
 import { getUnit } from '../../text/course.ts'
+import { openExchanges } from '../api/sync-url.ts'
 
 const link = (name: string): HTMLElement | undefined =>
   [...document.querySelectorAll<HTMLElement>(`main a[href^="api/${name}/"]`)].findLast(({ textContent }) =>
@@ -54,4 +55,14 @@ test('the first card starts the course, and continues it for a returning learner
   act(() => markOpened(getUnit('replication'), { href: 'learn/replication/#produce', step: 4, steps: 11 }))
   await screen.findByText('Continue: What does acks=all wait for?')
   expect(cards()).toEqual(['learn/replication/#produce', 'learn/group/', 'learn/retry/'])
+})
+
+test('a typed value is an edit in the editor too', async () => {
+  const user = await renderApp('')
+  await user.click(await waitFor(() => find('.first-request [data-path="header.clientId"] .field-box')))
+  await user.keyboard('mine{Enter}')
+  await user.click(find('.first-request .open-link'))
+  await screen.findByText('ApiVersions', { selector: 'h1' })
+  const draft = openExchanges.pageOf(openExchanges.models.at(-1)!).model.draft()!
+  expect(draft.snapshot()).toMatchObject({ kind: 'edited', values: ['client_id "mine"'] })
 })

@@ -67,7 +67,7 @@ function FirstRequest() {
         <button type="button" className="figure-reset" aria-disabled={!isEdited} onClick={reset}>
           Reset
         </button>
-        <OpenLink request={{ bytes: layout.bytes, spec: SPEC }} />
+        <OpenLink request={document.source()} />
       </figcaption>
     </figure>
   )

@@ -54,8 +54,8 @@ function WholeFrame({ visit, chapter }: ChapterPageProps) {
   }, [isNamed])
   // The frame must stay the same object across renders, because it is the key of its cached layout.
   const { frame, opened } = useMemo(() => chapterFrame(chapter), [chapter])
-  const { document, layout } = useFigure(frame)
-  const edited = { ...opened, [side]: { ...frame, bytes: layout.bytes } }
+  const { document } = useFigure(frame)
+  const edited = { ...opened, [side]: document.source() }
   const { apis = [] } = getUnit(id)
   return (
     <details

@@ -36,8 +36,8 @@ export function ExchangeItem({
 }: ExchangeItemProps) {
   const { request, response } = recorded
   const edited = {
-    request: { ...request, bytes: useFigure(request).layout.bytes },
-    response: { ...response, bytes: useFigure(response).layout.bytes },
+    request: useFigure(request).document.source(),
+    response: useFigure(response).document.source(),
   }
   const client = fillText('{header.clientId}', recordedLayout(request)) === 'writer' ? 'producer' : 'consumer'
   const frameText = (side: Side) => (

@@ -203,7 +203,7 @@ function FrameLinks({ states, selection }: FrameLinksProps) {
         const state = preferred.find((one) => nameFrame(one) === name)!
         // The editor reads a frame with the header of its version.
         const { headerVersion: _, ...spec } = state.spec
-        const frame = { bytes: state.bytes, spec }
+        const frame = { bytes: state.bytes, spec, unedited: state.unedited, typed: state.typed }
         const partner = states.find((other) => other.spec.side !== spec.side)
         const [request, response] = spec.side === 'request' ? [frame, partner] : [partner, frame]
         const path = state === selected ? selection?.path : undefined
