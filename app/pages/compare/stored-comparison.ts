@@ -17,6 +17,8 @@ const FORMAT_VERSION = 1
 interface StoredComparison extends Partial<Readonly<Record<Slot, StoredFrame>>> {
   readonly formatVersion: typeof FORMAT_VERSION
   readonly topicNames?: StoredTopicNames
+  /** Releases up to 3.0.0 do not store it. */
+  readonly otherSide?: readonly StoredFrame[] | undefined
 }
 
 export const describeComparison = (comparison: ComparisonModel): PageModel => ({
@@ -29,14 +31,15 @@ export const describeComparison = (comparison: ComparisonModel): PageModel => ({
     const isKnown = info.href === COMPARE_HREF && (stored.formatVersion as number) === FORMAT_VERSION
     if (!isKnown || !SLOTS.every((slot) => isStoredFrame(stored[slot]))) return 'failed'
     const [a, b] = SLOTS.map((slot) => stored[slot] && readFrame(stored[slot]))
-    comparison.load({ a, b }, readTopicNames(stored.topicNames))
-    for (const frame of [a, b]) if (frame) void loadSetAsideCodecs(frame)
+    const otherSide = stored.otherSide?.map(readFrame)
+    comparison.load({ a, b }, readTopicNames(stored.topicNames), otherSide)
+    for (const frame of [a, b, ...(otherSide ?? [])]) if (frame) void loadSetAsideCodecs(frame)
     return 'whole'
   },
   hidesValues: ({ content }) => SLOTS.some((slot) => hidesValues((content as StoredComparison)[slot] ?? {})),
 })
 
-function createDraft({ store, topicNames }: ComparisonModel): Draft {
+function createDraft({ store, topicNames, otherSide }: ComparisonModel): Draft {
   const sides = SLOTS.flatMap((slot) => {
     const state = store.getState()[slot]?.store.getState()
     return state ? { slot, state } : []
@@ -46,11 +49,19 @@ function createDraft({ store, topicNames }: ComparisonModel): Draft {
   return {
     parts: [...files, ...sides.flatMap(({ slot, state }) => [slot, ...listParts(state)])],
     files,
-    isNeeded: edited.length > 0 || sumOf(sides, ({ state }) => state.bytes.length) > MAX_LINK_BYTES / 2,
+    isNeeded:
+      edited.length > 0 ||
+      otherSide !== undefined ||
+      sumOf(sides, ({ state }) => state.bytes.length) > MAX_LINK_BYTES / 2,
     snapshot() {
       const writer = new FrameWriter()
       const frames = Object.fromEntries(sides.map(({ slot, state }) => [slot, writer.write(state)]))
-      const content: StoredComparison = { formatVersion: FORMAT_VERSION, ...frames, ...writeTopicNames(topicNames) }
+      const content: StoredComparison = {
+        formatVersion: FORMAT_VERSION,
+        ...frames,
+        ...writeTopicNames(topicNames),
+        otherSide: otherSide?.map((frame) => new FrameWriter().write(frame)),
+      }
       const labels = new Set(sides.map(({ state }) => specLabel(state.spec)))
       return {
         href: COMPARE_HREF,
