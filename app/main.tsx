@@ -11,6 +11,7 @@ import { flushWrites } from './ui/flush-writes.ts'
 import { LoadFailure } from './ui/load-code.ts'
 import { App } from './app.tsx'
 import { Embed, PAGES } from './page-table.tsx'
+import { holdUrlWhileLeaving } from './routing/browser-history.ts'
 import { cacheCliAssets } from './routing/cli-assets.ts'
 import { hasManifest, rootUrl } from './routing/root-url.ts'
 import { beginVisits, FRONT_HREF } from './routing/router.ts'
@@ -32,8 +33,11 @@ function start(): void {
     if (event.reason instanceof LoadFailure) event.preventDefault()
   })
 
+  holdUrlWhileLeaving()
   // The user may close the tab, or not return to it.
   const onLeave = (): void => void flushWrites()
+  // A write that begins only when the page is hidden can be lost with it.
+  window.addEventListener('beforeunload', onLeave)
   window.addEventListener('pagehide', onLeave)
   document.addEventListener('visibilitychange', onLeave)
 

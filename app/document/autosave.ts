@@ -76,6 +76,11 @@ export class Autosave {
     return name === this.document || this.#keys.includes(name)
   }
 
+  /** Whether a history entry that names this state, or none, leads to its newest record. */
+  continues(key: string | undefined): boolean {
+    return key === undefined ? !this.#unsaved && this.#record === undefined : this.#keys.includes(key)
+  }
+
   name(): StateName {
     return { document: this.document, record: this.#record, unsaved: this.#unsaved && this.#name(this.#unsaved).id }
   }

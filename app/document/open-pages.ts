@@ -98,6 +98,11 @@ export class OpenPage {
     return this.#autosave.has(name) || (isFirstDocument && name === (first.unsaved ?? first.record ?? first.document))
   }
 
+  /** Whether a reload of a history entry with this name would find the shown document. */
+  isFoundBy(name: StateName | undefined): boolean {
+    return this.#arrival !== undefined || this.#autosave.continues(name?.unsaved ?? name?.record)
+  }
+
   /** For the history entry. */
   name(): StateName {
     const { document, record, unsaved } = this.#arrival ?? this.#autosave.name()

@@ -63,6 +63,22 @@ let timer: ReturnType<typeof setTimeout> | undefined
 /** The time at which a whole burst of writes is allowed again. */
 let restedAt = 0
 
+let isLeaving = false
+
+/**
+ * If the URL changes while a reload is under way, Chromium loads the old one without its entry. So from `beforeunload`
+ * on, a new URL waits until the page is hidden, or is used again because it has stayed.
+ */
+export function holdUrlWhileLeaving(): void {
+  const release = (): void => {
+    if (!isLeaving) return
+    isLeaving = false
+    flush()
+  }
+  addEventListener('beforeunload', () => (isLeaving = true))
+  for (const type of ['pagehide', 'keydown', 'pointerdown']) addEventListener(type, release, true)
+}
+
 export const currentUrl = (): PageUrl => pending?.url ?? location
 
 export const currentEntry = (): HistoryEntry | null =>
@@ -81,6 +97,7 @@ export function replaceUrl(parts: Partial<Omit<PageUrl, 'href'>>, change?: Histo
 
 /** Adds an entry at once, so that Back works. `href` is absolute. */
 export function pushUrl(href: string, entry: HistoryEntry | null = null): void {
+  isLeaving = false
   flush()
   pending = { url: new URL(href), entry, isPush: true }
   flush()
@@ -104,7 +121,7 @@ export function resetHistoryWrites(): void {
 function flush(): void {
   clearTimeout(timer)
   timer = undefined
-  if (!pending) return
+  if (!pending || (isLeaving && pending.url.href !== location.href)) return
   restedAt = Math.max(restedAt, performance.now()) + INTERVAL_MS
   if (tryWrite(pending)) pending = undefined
   else timer = setTimeout(flush, INTERVAL_MS)

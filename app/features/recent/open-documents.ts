@@ -3,6 +3,7 @@ import type { Arrival, OpenPage } from '../../document/open-pages.ts'
 import { documentOf, keyOf, type StoredInfo } from '../../document/stored-documents.ts'
 import { currentEntry, type HistoryEntry, type ShownState } from '../../routing/browser-history.ts'
 import { EDITED_KEY, editedDocuments, absoluteUrl, type Visit } from '../../routing/router.ts'
+import { onFlushWrites } from '../../ui/flush-writes.ts'
 
 export const RECENT_HREF = './#recent'
 
@@ -22,6 +23,31 @@ export function readArrival({ id, document, isReturn }: Visit): Arrival & Pick<S
 export const nameShown = (page: OpenPage, edited?: readonly string[]): Pick<HistoryEntry, 'shown'> => ({
   shown: { formatVersion: 1, ...page.name(), edited },
 })
+
+const ENTRY_DELAY_MS = 300
+
+/**
+ * Calls `write`, which updates the history entry, a moment after the last `schedule`. A reload gets the entry as it was
+ * before the page was left, so one that would not lead to the shown document is written at once.
+ */
+export function followInEntry(page: OpenPage, write: () => void) {
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const writeNow = (): void => {
+    clearTimeout(timer)
+    timer = undefined
+    write()
+  }
+  const schedule = (): void => {
+    clearTimeout(timer)
+    timer = setTimeout(writeNow, ENTRY_DELAY_MS)
+  }
+  const stops = [
+    onFlushWrites(() => (timer === undefined ? undefined : writeNow())),
+    page.status.subscribe(() => (page.isFoundBy(currentEntry()?.shown) ? schedule() : writeNow())),
+    () => clearTimeout(timer),
+  ]
+  return { schedule, stop: (): void => stops.forEach((stop) => stop()) }
+}
 
 /** Lets a plain link to a page reopen the edits of a model, for as long as it has some. */
 export function followEdited(href: string, page: OpenPage, hasEdits: () => boolean): void {

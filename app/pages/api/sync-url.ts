@@ -2,7 +2,6 @@
 import { shallow } from 'zustand/shallow'
 import { SIDES, type ApiInfo } from '../../../codec/index.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
-import { onFlushWrites } from '../../ui/flush-writes.ts'
 import { FILLING_LABELS, frameOf, type Filling } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { type OpenPage, OpenPages } from '../../document/open-pages.ts'
@@ -12,7 +11,7 @@ import { addTopicNames, collectTopicNames, readTopicNames, writeTopicNames } fro
 import { currentEntry, currentUrl } from '../../routing/browser-history.ts'
 import { requestsExample, defaultVersion } from '../../routing/route-of.ts'
 import { apiHref, replacePageUrl, type Visit } from '../../routing/router.ts'
-import { followEdited, nameShown, readArrival } from '../../features/recent/open-documents.ts'
+import { followEdited, followInEntry, nameShown, readArrival } from '../../features/recent/open-documents.ts'
 import { storedDocuments } from '../../features/recent/site-storage.ts'
 import { currentState } from './current-link.ts'
 import { createExchange, type EditorExchange, mapSides } from './exchange.ts'
@@ -29,7 +28,6 @@ import {
 import { readStoredView } from '../../features/pane/pane-view.ts'
 import { MAX_URL_BYTES } from '../../document/link-fragment.ts'
 
-const URL_DELAY_MS = 300
 /** The parts of the page's state that its URL depends on. */
 const URL_STATE = ['filling', 'opened', 'shownSide', 'error'] as const
 
@@ -177,10 +175,7 @@ function buildUrlParts(exchange: EditorExchange, page: OpenPage): LinkParts {
 }
 
 function writeUrlOnChange(exchange: EditorExchange, page: OpenPage, visit: Visit): () => void {
-  let timer: ReturnType<typeof setTimeout> | undefined
-  const write = (): void => {
-    clearTimeout(timer)
-    timer = undefined
+  const entry = followInEntry(page, () => {
     const { search, hash, omitted } = buildUrlParts(exchange, page)
     const edited = SIDES.filter((side) => exchange[side].source().unedited)
     replacePageUrl(visit, search, hash, {
@@ -189,15 +184,10 @@ function writeUrlOnChange(exchange: EditorExchange, page: OpenPage, visit: Visit
       isError: exchange.isError() || undefined,
       ...writeTopicNames(exchange.request.topics?.names),
     })
-  }
-  const scheduleWrite = (): void => {
-    clearTimeout(timer)
-    timer = setTimeout(write, URL_DELAY_MS)
-  }
+  })
+  const scheduleWrite = entry.schedule
   const stops = [
-    onFlushWrites(() => {
-      if (timer !== undefined) write()
-    }),
+    entry.stop,
     ...SIDES.map((side) =>
       exchange[side].store.subscribe((now, before) => {
         if (
@@ -212,7 +202,6 @@ function writeUrlOnChange(exchange: EditorExchange, page: OpenPage, visit: Visit
     exchange.store.subscribe((now, before) => {
       if (URL_STATE.some((key) => now[key] !== before[key])) scheduleWrite()
     }),
-    page.status.subscribe(scheduleWrite),
     exchange.view.store.subscribe((now, before) => {
       if (!shallow(now, before)) scheduleWrite()
     }),
@@ -227,7 +216,6 @@ function writeUrlOnChange(exchange: EditorExchange, page: OpenPage, visit: Visit
   const hasSelection = selectionStore.getState().selected !== null
   if (moved || namesState || hasOtherValues || hasSelection) scheduleWrite()
   return () => {
-    clearTimeout(timer)
     for (const stop of stops) stop()
   }
 }

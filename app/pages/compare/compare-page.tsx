@@ -10,13 +10,12 @@ import { ClientComparison } from '../../features/compare/clients.tsx'
 import { Conversation } from '../../features/conversation/conversation-store.ts'
 import { usePageCommands } from '../../routing/page-commands.ts'
 import { COMPARE_HREF, replacePageUrl, absoluteUrl, type Visit } from '../../routing/router.ts'
-import { nameShown, readArrival } from '../../features/recent/open-documents.ts'
+import { followInEntry, nameShown, readArrival } from '../../features/recent/open-documents.ts'
 import { storedDocuments } from '../../features/recent/site-storage.ts'
 import { StorageNotice } from '../../features/recent/storage-notice.tsx'
 import type { SharedLink } from '../../features/share/link-panel.tsx'
 import { closeShare, useShare } from '../../features/share/use-share.ts'
 import { Button } from '../../ui/button.tsx'
-import { onFlushWrites } from '../../ui/flush-writes.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { CompareInput, type InputHandle } from './compare-input.tsx'
 import { ComparisonModel, exampleOf, SLOTS } from './comparison.ts'
@@ -25,8 +24,6 @@ import { describeComparison } from './stored-comparison.ts'
 import { FrameComparison } from './frame-comparison.tsx'
 import { pageTitle } from '../../text/page-title.ts'
 import './compare-page.css'
-
-const URL_DELAY_MS = 300
 
 const openComparisons = new OpenPages(storedDocuments, describeComparison)
 
@@ -177,26 +174,20 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
 
 /** Keeps the comparison in the URL, with secrets masked, so that a reload restores them. Returns a cleanup function. */
 function mirrorInUrl(comparison: ComparisonModel, page: OpenPage, visit: Visit): () => void {
-  const write = (): void => {
+  const { schedule, stop: stopEntry } = followInEntry(page, () => {
     const link = comparison.toLink(false)
     const edited = link && SLOTS.filter((slot) => comparison.store.getState()[slot]?.source().unedited)
     const entry = { ...nameShown(page, edited), ...writeTopicNames(comparison.topicNames) }
     replacePageUrl(visit, link?.search ?? '', link?.hash ?? '', entry)
-  }
-  let timer = setTimeout(write, URL_DELAY_MS)
-  const schedule = (): void => {
-    clearTimeout(timer)
-    timer = setTimeout(write, URL_DELAY_MS)
-  }
+  })
+  schedule()
   const stops = [
-    onFlushWrites(write),
-    page.status.subscribe(schedule),
+    stopEntry,
     comparison.view.subscribe(schedule),
     selectionStore.subscribe((now, before) => now.selected === before.selected || schedule()),
     ...Object.values(comparison.store.getState()).map(({ store }) => store.subscribe(schedule)),
   ]
   return () => {
-    clearTimeout(timer)
     for (const stop of stops) stop()
   }
 }

@@ -5,16 +5,14 @@ import { activate } from '../../../features/paste/active-paste.ts'
 import { Paste } from '../../../features/paste/paste.ts'
 import { reloadSample } from '../../../features/paste/samples.ts'
 import { isRetyped } from '../../../features/paste/text-change.ts'
-import { nameShown, readArrival } from '../../../features/recent/open-documents.ts'
+import { followInEntry, nameShown, readArrival } from '../../../features/recent/open-documents.ts'
 import { storedDocuments } from '../../../features/recent/site-storage.ts'
 import { currentEntry } from '../../../routing/browser-history.ts'
 import { replaceEntry, type Visit } from '../../../routing/router.ts'
-import { flushWrites, onFlushWrites } from '../../../ui/flush-writes.ts'
+import { flushWrites } from '../../../ui/flush-writes.ts'
 import { viewStore } from '../../../ui/view-store.ts'
 import { dropLinkOnChange, findUrlBytes, showLink } from './linked-paste.ts'
 import { describePaste, type PasteView, readView, showView } from './stored-paste.ts'
-
-const ENTRY_DELAY_MS = 300
 
 export const openPastes = new OpenPages(storedDocuments, describePaste)
 
@@ -94,28 +92,18 @@ function watchPastes(paste: Paste): void {
 /** The selection belongs to the page, so it is followed only during a visit. Returns a cleanup function. */
 function writeEntryOnChange(paste: Paste, visit: Visit): () => void {
   const page = openPastes.pageOf(paste)
-  let timer: ReturnType<typeof setTimeout> | undefined
-  const write = (): void => {
-    clearTimeout(timer)
-    replaceEntry(visit, { ...nameShown(page), view: views.get(paste) })
-  }
-  const schedule = (): void => {
+  const write = (): void => replaceEntry(visit, { ...nameShown(page), view: views.get(paste) })
+  const entry = followInEntry(page, write)
+  const follow = (): void => {
     const before = views.get(paste)
     if (paste.state.status === 'read') views.set(paste, readView(paste))
     const now = views.get(paste)
     const showsOtherItem = now?.selected !== before?.selected || now?.selectedError !== before?.selectedError
     // A reload gets the entry as it was before the page was left.
     if (showsOtherItem) write()
-    clearTimeout(timer)
-    timer = setTimeout(write, ENTRY_DELAY_MS)
+    entry.schedule()
   }
-  schedule()
-  const stops = [
-    onFlushWrites(write),
-    ...[page.status, paste.store, selectionStore].map((store) => store.subscribe(schedule)),
-  ]
-  return () => {
-    clearTimeout(timer)
-    for (const stop of stops) stop()
-  }
+  follow()
+  const stops = [entry.stop, paste.store.subscribe(follow), selectionStore.subscribe(follow)]
+  return () => stops.forEach((stop) => stop())
 }
