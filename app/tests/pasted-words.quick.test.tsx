@@ -1,11 +1,12 @@
 /** The law of pasted words: none reaches lasting storage unless the user keeps the text, and no edit is lost for that. */
 import { afterEach, describe, expect, it } from 'vitest'
-import { exampleFrame, getApi, hexEncode, hexText, type Range, utf8Encode, encodeFrame } from '../../codec/index.ts'
+import { exampleFrame, getApi, hexEncode, hexText, utf8Encode, encodeFrame } from '../../codec/index.ts'
 import { sweep } from '../../codec/testdata/levels.ts'
 import type { Paste } from '../features/paste/paste.ts'
 import { PASTE_SAMPLES } from '../features/paste/sample-texts.ts'
 import { BrowserTab, listDocuments, spellOut } from '../testing/browser-tab.ts'
 import { createMemoryStorage } from '../testing/memory-storage.ts'
+import { openDecode } from '../testing/stored-decode.ts'
 import { flushWrites } from '../ui/flush-writes.ts'
 
 const WORDS = ['Zq7wLmPx', 'thistle-marmalade', 'Xk3jR9QpZ2LmVt8sWn4yHu6g']
@@ -22,45 +23,6 @@ const TCPDUMP = `08:00:01.000001 IP 127.0.0.1.50000 > 127.0.0.1.9092: Flags [P.]
 \t0x0020:  5018 ffff 0000 0000 0000 000f 0012 0000  P...............
 \t0x0030:  0000 0001 0005 6865 6c6c 6f              ......hello`
 const SAMPLES = PASTE_SAMPLES.flatMap(({ text, related }) => [text, related?.text ?? []].flat())
-
-async function openDecode() {
-  const storage = createMemoryStorage()
-  const tab = new BrowserTab(storage)
-  const paste = (await tab.go('decode/')) as Paste
-  const change = async (input: string, foreign?: Range | 'all'): Promise<void> => {
-    paste.change({ input, foreign, pasted: foreign === 'all' ? foreign : undefined })
-    await paste.settled()
-    await flushWrites()
-  }
-  const list = async () => (await tab.session.documents.list()).filter(({ isUnlisted }) => !isUnlisted)
-  const openAll = async (): Promise<Paste[]> => {
-    const inTab = Object.entries(sessionStorage) as [string, string][]
-    sessionStorage.clear()
-    const pastes = await Promise.all((await list()).map((info) => new BrowserTab(storage).openRecent(info)))
-    for (const [key, value] of inTab) sessionStorage.setItem(key, value)
-    return pastes as Paste[]
-  }
-  return {
-    tab,
-    paste,
-    change,
-    list,
-    openAll,
-    insert(added: string, at = paste.showText().text.length) {
-      const { text } = paste.showText()
-      return change(text.slice(0, at) + added + text.slice(at), { start: at, end: at + added.length })
-    },
-    async edit(value: string, index = 0) {
-      await listDocuments(paste)[index]!.edit({ op: 'set', path: 'body.GroupId', value })
-      await flushWrites()
-    },
-    isStored(word: string): boolean {
-      const stored = spellOut([...storage.held.values()])
-      const bytes = utf8Encode(word)
-      return [word, hexEncode(bytes), hexText(bytes)].some((form) => stored.includes(form))
-    },
-  }
-}
 
 const spellFrames = (pastes: readonly Paste[]): string =>
   spellOut(pastes.flatMap(listDocuments).map((document) => document.source().bytes))
@@ -151,14 +113,14 @@ it('lets Keep override the detector, but not the secret of a frame', { tags: 'la
   ] as const) {
     const page = await openDecode()
     await page.change(text, 'all')
-    expect(JSON.stringify(Object.entries(sessionStorage))).not.toContain(text.slice(0, 17))
+    expect(page.isInTab(WORD)).toBe(false)
     page.paste.keepText()
     await flushWrites()
     expect(page.isStored(WORD)).toBe(isKept)
   }
 })
 
-it('stores only the printed record that is edited', { tags: 'landing' }, async () => {
+it('stores only the printed record that is edited, with its topic', { tags: 'landing' }, async () => {
   const page = await openDecode()
   const line = (payload: string) => JSON.stringify({ topic: 'pins', partition: 0, offset: 1, key: 'k', payload })
   await page.change(`${line('first one')}\n${line(WORD)}`, 'all')
@@ -168,7 +130,7 @@ it('stores only the printed record that is edited', { tags: 'landing' }, async (
   expect([page.isStored('typed-1'), page.isStored(WORD), page.isStored('pins'), page.isStored('first one')]).toEqual([
     true,
     false,
-    false,
+    true,
     false,
   ])
 })

@@ -39,7 +39,13 @@ import {
   type SchemaSources,
 } from '../../codec/index.ts'
 import { countLines, ItemLister } from './paste-items.ts'
-import { type DiagnosisContext, type FoundFrame, MAX_MARKED_TEXT, type InputResult } from './paste-types.ts'
+import {
+  type DiagnosisContext,
+  type FoundFrame,
+  type InputResult,
+  type KnownFrames,
+  MAX_MARKED_TEXT,
+} from './paste-types.ts'
 import { readPart } from './read-part.ts'
 
 /** The number of matching specs that are offered. */
@@ -47,6 +53,9 @@ const MAX_CANDIDATES = 12
 
 /** How much of a log's start is searched for signs of its client. */
 const CLIENT_SAMPLE_LENGTH = 20_000
+
+// oxlint-disable-next-line wirescope/guarded-import -- the page runs the whole job in loadCode
+const loadRareParts = () => import('./rare-parts.ts')
 
 /** Reads text or binary data. `step` receives progress messages. */
 export const readInput = async (...args: Parameters<typeof readAndJudge>): Promise<InputResult> =>
@@ -63,14 +72,16 @@ async function readAndJudge(
   form: InputForm | undefined,
   step: (message: string) => void,
   sources: SchemaSources = { files: [] },
+  known?: KnownFrames,
 ): Promise<{ readonly result: InputResult; readonly secrets: TextSecrets }> {
   const unit = typeof input === 'string' ? 'characters' : 'bytes'
   step(`Reading ${formatNumber(input.length)} ${unit}`)
+  const options = { form, schemas: await loadSchemas(sources), spans: input.length <= MAX_MARKED_TEXT }
   const {
     input: parsed,
     refused,
     frames: found,
-  } = await findFrames(input, { form, schemas: await loadSchemas(sources), spans: input.length <= MAX_MARKED_TEXT })
+  } = await (known ? (await loadRareParts()).findWithKnown(input, known, options) : findFrames(input, options))
   const prose = typeof input === 'string' ? findProse(input, parsed) : undefined
   const explanation = prose && (await loadExplainer()).explainText(prose)
   const source = new SourceText(typeof input === 'string' ? input : '')
@@ -121,18 +132,31 @@ async function readAndJudge(
   return { result, secrets }
 }
 
+interface TextChoices {
+  readonly form?: InputForm | undefined
+  readonly part?: Range | undefined
+  readonly known?: KnownFrames | undefined
+}
+
 /** Reads a text as the user chose to, and judges it whole. */
 export async function readText(
   text: string,
-  { form, part }: { readonly form?: InputForm | undefined; readonly part?: Range | undefined },
+  { form, part, known }: TextChoices,
   step: (message: string) => void,
   sources?: SchemaSources,
 ): Promise<InputResult> {
-  const read = (all: string): Promise<InputResult> => readInput(all, form, step, sources)
-  const detected = form === undefined && !part ? await readAndJudge(text, form, step, sources) : undefined
-  const found = detected?.result ?? (await (part ? readPart(text, part, read) : read(text)))
+  const read = (all: string, own?: KnownFrames): Promise<InputResult> => readInput(all, form, step, sources, own)
+  const detected = form === undefined && !part ? await readAndJudge(text, form, step, sources, known) : undefined
+  const found = detected?.result ?? (await (part ? readPart(text, part, known, read) : read(text, known)))
   const whole = await judgeText(text, detected?.secrets)
-  if (whole === detected?.secrets || !secrecyOfText(whole)) return found
+  const guarded = whole === detected?.secrets || !secrecyOfText(whole) ? found : guardReading(found, whole)
+  return guarded.hasSecrets
+    ? { ...guarded, masks: await (await loadRareParts()).listMasks(text, guarded, whole) }
+    : found
+}
+
+/** `whole` is another reading of the same text, which has shown secrets. */
+function guardReading(found: InputResult, whole: TextSecrets): InputResult {
   const guard = createGuard(whole)
   const frames = [...found.frames]
   for (const { kind, index, count, ranges } of found.items)
@@ -197,7 +221,8 @@ export async function holdsFrame(text: string): Promise<boolean> {
  */
 function asMessage(found: FrameWithRows): FoundFrame {
   const { layout: _, ...frame } = found
-  const openVersions = frame.sure ? undefined : nameOpenVersions(frame.bytes, frame.spec, frame.candidates)
+  const isNamed = frame.sure || 'openVersions' in frame
+  const openVersions = isNamed ? undefined : nameOpenVersions(frame.bytes, frame.spec, frame.candidates)
   return {
     ...frame,
     bytes: frame.bytes.slice(),

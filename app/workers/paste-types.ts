@@ -4,11 +4,13 @@ import type {
   TextExplanation,
   FoundFrame as FrameWithRows,
   InputChunk,
+  InputForm,
   InputProblem,
   ParsedInput,
   Range,
   FrameSpec,
   KafkaClient,
+  SchemaSources,
   StrayLines,
 } from '../../codec/index.ts'
 
@@ -34,6 +36,35 @@ export type FoundFrame = Omit<FrameWithRows, 'layout'> & {
   readonly isWords?: true
   /** In a conversation: its connection's index, and how many frames of that direction and correlation id precede it. */
   readonly position?: { readonly connection: number; readonly ordinal: number }
+  /** Set while it is bound to a text that would not give it. */
+  readonly place?: FramePlace | undefined
+}
+
+/** Where a frame is in a text. It is stored, so its property names must not change. */
+export interface FramePlace {
+  /** By which its response names it as `partner`. */
+  readonly index: number
+  readonly form: InputForm
+  readonly range: Range
+  /** The dump, literal or entry that has it, and can have other frames. */
+  readonly block: Range
+  /** Start and end of each byte in turn, from the start of `range`. */
+  readonly spans?: readonly number[] | undefined
+}
+
+export type KnownFrame = FoundFrame & { readonly place: FramePlace }
+
+export interface KnownFrames {
+  /** At least one. */
+  readonly frames: readonly KnownFrame[]
+  /** Whether the text has no others. */
+  readonly isComplete: boolean
+}
+
+/** Characters of a text that hold a secret. It is stored, so its property names must not change. */
+export interface TextMask extends Range {
+  /** What spells a masked byte there, such as `2a`. Without it, a frame cannot be read from the masked text. */
+  readonly fill?: string | undefined
 }
 
 /** A printed record's key and value are separate frames. Any other frame counts as a value alone. */
@@ -78,6 +109,8 @@ export interface InputResult {
   readonly explanation?: TextExplanation | undefined
   /** Whether there is a password, a token or a key in it. */
   readonly hasSecrets: boolean
+  /** Its characters, if the input is a text. */
+  readonly masks?: readonly TextMask[]
   /** Whether a frame has one, in any reading, or the text holds a key log. Not if only its words name one. */
   readonly hasSecretBytes: boolean
   /** Whether all that is masked is only not known to be harmless, so that it may be stored. */
@@ -85,6 +118,15 @@ export interface InputResult {
   /** Whether the text is more than hex, base64, numbers or a dump; and whether its part that was just pasted is. */
   readonly hasWords?: boolean
   readonly hasPastedWords?: boolean
+}
+
+export interface ReadOptions {
+  readonly schemas?: SchemaSources | undefined
+  /** The characters that the user chose to decode. */
+  readonly part?: Range | undefined
+  /** The part of the text that has come from outside the page since it was last read. */
+  readonly pasted?: Range | undefined
+  readonly known?: KnownFrames | undefined
 }
 
 /** What the page knows about a frame besides its bytes. */

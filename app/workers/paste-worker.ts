@@ -1,9 +1,9 @@
 /** Reads pasted text and diagnoses frames in a worker, so that neither blocks the page. */
 import { expose, wrap, type Endpoint } from 'comlink'
-import { type InputForm, installMessageFiles, type Range, type SchemaSources } from '../../codec/index.ts'
+import { type InputForm, installMessageFiles } from '../../codec/index.ts'
 import { diagnoseFrame, holdsFrame, readBytes, readInput, readText } from './engine.ts'
 import { markWords } from './pasted-words.ts'
-import type { InputResult } from './paste-types.ts'
+import type { InputResult, ReadOptions } from './paste-types.ts'
 import { serveInWorker } from './worker-scope.ts'
 
 function createApi(page: Endpoint) {
@@ -11,13 +11,12 @@ function createApi(page: Endpoint) {
   async function read(
     input: string | Blob,
     form: InputForm | undefined,
-    schemas?: SchemaSources,
-    part?: Range,
-    pasted?: Range,
+    { schemas, part, pasted, known }: ReadOptions,
   ): Promise<InputResult> {
     const step = (message: string): void => void emitStep(message)
-    if (typeof input === 'string') return markWords(input, await readText(input, { form, part }, step, schemas), pasted)
-    return readInput(new Uint8Array(await input.arrayBuffer()), form, step, schemas)
+    if (typeof input === 'string')
+      return markWords(input, await readText(input, { form, part, known }, step, schemas), pasted)
+    return readInput(new Uint8Array(await input.arrayBuffer()), form, step, schemas, known)
   }
   return { read, readBytes, holdsFrame, diagnoseFrame, installMessageFiles }
 }

@@ -10,6 +10,7 @@ import {
   isMeantAsMessage,
   isReadBy,
   overlaps,
+  printable,
   type Range,
   showsTextAs,
   utf8Encode,
@@ -19,15 +20,16 @@ import type { FoundFrame, InputResult } from './paste-types.ts'
 const formOf = ({ parsed }: InputResult, { chunk }: FoundFrame): InputForm | undefined =>
   isInputProblem(parsed) ? undefined : (parsed.chunks[chunk]?.form ?? parsed.form)
 
-/** Whether a frame may only be the text's words again: a printed record, a JSON value, a string, or a guess at bytes. */
+/** Whether a frame may only be the text's words again: a printed record, a JSON value, a string, plain text, or a guess at bytes. */
 function countsAsWords(found: InputResult, frame: FoundFrame): boolean {
-  const { printed, sure, spec, isTextGuessed } = frame
+  const { printed, sure, spec, isTextGuessed, bytes } = frame
   if (printed) return true
   const isKafka = sure && (isFramed(spec) || spec.format === 'recordset')
+  const isText = spec.format === 'reading:text' || printable(bytes, true) !== null
   return (
     !isKafka &&
     !isMeantAsMessage(frame) &&
-    (isTextGuessed === true || showsTextAs(formOf(found, frame), 'string', 'plain'))
+    (isTextGuessed === true || isText || showsTextAs(formOf(found, frame), 'string', 'plain'))
   )
 }
 
@@ -77,7 +79,10 @@ function isOnlyBytes(text: string, found: InputResult, part: Range = { start: 0,
       .split('\n')
       .every((line) => PACKET_LINE.test(line))
   const wordSkips = parsed.skipped.filter(
-    (skip) => !DUMP_SKIPS.has(skip.why) && !(parsed.capture && isPacketLines(skip)),
+    (skip) =>
+      text.slice(skip.start, skip.end).trim() !== '' &&
+      !DUMP_SKIPS.has(skip.why) &&
+      !(parsed.capture && isPacketLines(skip)),
   )
   if (isInPart(wordSkips) || own.some(({ kind }) => kind === 'error')) return false
   if (ownFrames.some(({ isWords }) => isWords)) return false

@@ -1,9 +1,9 @@
 /** Single jobs for workers. Each rejects with Stopped when its signal ends it. */
 import type { Remote } from 'comlink'
-import type { Decompress, DescribedDiagnosis, FrameSpec, InputForm, Range, SchemaSources } from '../../codec/index.ts'
+import type { Decompress, DescribedDiagnosis, FrameSpec, InputForm } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
 import type { DecompressApi, DecompressedFile } from './decompress-worker.ts'
-import type { DiagnosisContext, InputResult } from './paste-types.ts'
+import type { DiagnosisContext, InputResult, ReadOptions } from './paste-types.ts'
 import type { PasteApi } from './paste-worker.ts'
 import { WorkerClient } from './worker-client.ts'
 
@@ -47,16 +47,9 @@ async function run<T>(job: (api: Remote<PasteApi>) => Promise<T>, { signal, onSt
 export const readInWorker = (
   input: string | Blob,
   form: InputForm | undefined,
-  options: JobOptions & {
-    readonly schemas?: SchemaSources
-    readonly part?: Range | undefined
-    readonly pasted?: Range | undefined
-  },
+  { signal, onStep, ...options }: JobOptions & ReadOptions,
 ): Promise<InputResult> =>
-  loadCode(
-    () => run((api) => api.read(input, form, options.schemas, options.part, options.pasted), options),
-    'The text parser',
-  )
+  loadCode(() => run((api) => api.read(input, form, options), { signal, onStep }), 'The text parser')
 
 /** All bytes of a text in any form. Rejects with a sentence if the text has no bytes. */
 export const bytesInWorker = (input: string, options: JobOptions): Promise<Uint8Array> =>

@@ -180,32 +180,61 @@ test('an error line that replaces a frame outlives a reload', async ({ page }) =
   await expect(page.locator('.error-answer h2')).toContainText('NOT_LEADER_OR_FOLLOWER')
 })
 
-test('a secret that is pasted into the box is hidden', async ({ page }) => {
+const MASKED = `sasl.password=*******\n${FIXED}`
+
+test('a secret that is pasted into the box is masked, and never drawn until it is shown', async ({ page }) => {
   await page.goto('decode/')
   await box(page).focus()
+  const drawn = await page.evaluateHandle(() => {
+    const texts: string[] = []
+    const options = { subtree: true, childList: true, characterData: true }
+    new MutationObserver(() => texts.push(document.body.innerHTML)).observe(document.body, options)
+    return texts
+  })
   await pressPaste(page, `sasl.password=hunter2\n${FIXED}`)
-  await expect(page.getByRole('button', { name: 'Show text' })).toBeFocused()
-  await expect(page.getByRole('main')).not.toContainText('hunter2')
+  await expect(box(page)).toHaveValue(MASKED)
+  await expect(box(page)).toBeFocused()
+  expect(await drawn.evaluate((texts) => texts.some((text) => text.includes('hunter2')))).toBe(false)
+  await page.getByRole('button', { name: 'Show masked text' }).click()
+  await expect(box(page)).toHaveValue(/^sasl.password=hunter2/)
 })
 
-test('an earlier keystroke does not reveal a pasted secret', async ({ page }) => {
+test('keystrokes neither reveal a pasted secret, nor lose the caret to a mask', async ({ page }) => {
   await paste(page, FIXED)
   await box(page).press('Enter')
   await page.getByRole('heading', { level: 1 }).click()
   await pressPaste(page, 'sasl.password=hunter2')
-  await expect(page.getByRole('button', { name: 'Show text' })).toBeVisible()
+  await expect(box(page)).toHaveValue(/sasl\.password=\*{7}$/)
+  await box(page).evaluate((element: HTMLTextAreaElement) => element.setSelectionRange(0, 0))
+  await box(page).pressSequentially('# pwd=abcd')
+  await expect(box(page)).toHaveValue(/^# pwd=\*/)
+  await box(page).pressSequentially('ef\n')
+  await expect(box(page)).toHaveValue(/^# pwd=\*{6}\n/)
   await expect(page.getByRole('main')).not.toContainText('hunter2')
+  await page.getByRole('button', { name: 'Show masked text' }).click()
+  await expect(box(page)).toHaveValue(/^# pwd=abcdef\n.*sasl\.password=hunter2$/s)
 })
 
-test('a paste that hides the text can be undone and redone', async ({ page }) => {
+test('a paste with a secret can be undone and redone, and outlives a reload', async ({ page }) => {
   await paste(page, FIXED)
   await box(page).press('ControlOrMeta+a')
   await pressPaste(page, `sasl.password=hunter2\n${FIXED}`)
-  await expect(page.getByRole('button', { name: 'Show text' })).toBeFocused()
+  await expect(box(page)).toHaveValue(MASKED)
   await page.keyboard.press('ControlOrMeta+z')
   await expect(box(page)).toHaveValue(FIXED)
   await page.keyboard.press('ControlOrMeta+Shift+z')
-  await expect(page.getByRole('button', { name: 'Show text' })).toBeFocused()
+  await expect(box(page)).toHaveValue(MASKED)
+  await page.reload()
+  await expect(box(page)).toHaveValue(MASKED)
+})
+
+test('a paste after an edit is added to the text, once the tree has lost the focus', async ({ page }) => {
+  await paste(page, '{"customer":"mia"}')
+  await page.locator('[role=treeitem][data-path="payload.customer"]').click()
+  await page.keyboard.type('bo\n')
+  await page.getByRole('heading', { level: 1 }).click()
+  await pressPaste(page, '00 00 00 00 15 0c 70 69')
+  await expect(box(page)).toHaveValue(/\n00 00 00 00 15 0c 70 69$/)
 })
 
 test('a truncated frame has one fault, until its rest is pasted', async ({ page }) => {

@@ -144,7 +144,7 @@ test('Show secrets ends with its document', async ({ page }) => {
   await page.getByRole('button', { name: 'Show secrets' }).click()
   await page.getByRole('button', { name: 'New', exact: true }).click()
   await box(page).fill(LOGIN)
-  await expect(page.getByText('The text is hidden')).toBeVisible()
+  await expect(box(page)).toHaveValue(/ 00616c69636500\*{18}$/)
 })
 
 test('pasted words outlast a reload, and are stored only from Keep the text', async ({ page, context }) => {

@@ -25,7 +25,6 @@ export function activate(paste: Paste): void {
 export function startPaste(input: string | File, paste = new Paste(), isTyped = false): Paste {
   paste.change({ input, pasted: 'all', isEdited: isTyped, foreign: isTyped ? undefined : 'all' })
   paste.history.clear()
-  if (isTyped) paste.reveal(paste.state.text)
   activate(paste)
   return paste
 }

@@ -1,12 +1,13 @@
 /** When the text of a paste changes, its frames keep their documents where they can. */
 import { sameBytes, sameSpec } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
+import { withTyped } from '../../document/edited-values.ts'
 import { markEdited } from '../../document/source.ts'
 import type { FoundFrame, KnownTopics } from '../../workers/paste-types.ts'
 import { followHeader, inferAgain } from './chosen-spec.ts'
 import type { FrameDocuments } from './frame-documents.ts'
 import { isEditedInText, type ReadText } from './shown-text.ts'
-import { isRetyped } from './text-change.ts'
+import { findChange, isRetyped } from './text-change.ts'
 
 interface NextText {
   readonly frames: readonly FoundFrame[]
@@ -33,10 +34,10 @@ export function carryOver(
   const lost = before.found?.frames.filter((frame, index) => {
     const document = documents.find(frame)
     if (!document || after.some((other) => documents.find(other) === document)) return false
-    const { bytes, spec, unedited, maskedLengths } = document.store.getState()
+    const { bytes, spec, unedited, typed, maskedLengths } = document.store.getState()
     const retyped = after[index]
     const candidates = [...(retyped ? [retyped] : []), ...after].filter((other) => !documents.find(other))
-    const isInText = bytes === frame.bytes || isEditedInText(before, frame)
+    const isInText = bytes === frame.bytes || isEditedInText(before, frame, documents)
     const same = candidates.find(
       (other) =>
         (sameBytes(other.bytes, bytes) || (!isInText && !isNew && sameBytes(other.bytes, frame.bytes))) &&
@@ -50,7 +51,13 @@ export function carryOver(
       const next = documents.of(retyped)
       const own = isChosen ? followHeader({ bytes, spec }, retyped.bytes) : retyped.spec
       const { unedited: start } = markEdited(document.source(), next.source())
-      next.restore({ ...next.source(), spec: own, ...(!isNew && { unedited: start, maskedLengths }) })
+      const { layout } = next.store.getState()
+      const at = Math.min(findChange(bytes, retyped.bytes).end, retyped.bytes.length) - 1
+      const edits = {
+        unedited: start,
+        typed: isTyped && at >= 0 ? withTyped(typed, layout.path(layout.at(at))) : typed,
+      }
+      next.restore({ ...next.source(), spec: own, ...(!isNew && { ...edits, maskedLengths }) })
       if (isChosen) void inferAgain(next, retyped)
     }
     hasEdits ||= !same && unedited !== undefined && !(isInText && isTyped)

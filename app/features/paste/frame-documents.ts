@@ -1,5 +1,6 @@
 /** The editable documents of found frames. Each is created when its frame is first shown. */
 import {
+  findMarkedSecrets,
   hasSecrets,
   type Layout,
   sameBytes,
@@ -11,8 +12,8 @@ import {
 import type { ByteDocument, DocumentState } from '../../document/byte-document.ts'
 import { createByteDocument } from '../../document/create-document.ts'
 import type { UndoHistory } from '../../document/history.ts'
-import { documentSecrecy } from '../../document/secret-content.ts'
-import { formatsOf } from '../../document/source.ts'
+import { documentSecrecy, shownSecrets } from '../../document/secret-content.ts'
+import { formatsOf, layoutOf } from '../../document/source.ts'
 import type { FoundFrame, InputResult } from '../../workers/paste-types.ts'
 import { followHeader } from './chosen-spec.ts'
 
@@ -21,6 +22,8 @@ let lastId = 0
 
 export class FrameDocuments {
   readonly #documents = new WeakMap<FoundFrame, ByteDocument>()
+  /** Of each frame as it was found. */
+  readonly #secretCounts = new WeakMap<FoundFrame, number>()
 
   constructor(
     private readonly history?: UndoHistory,
@@ -81,6 +84,23 @@ export class FrameDocuments {
   /** Whether the bytes of a frame differ from those that were found. */
   readonly isEdited = (frame: FoundFrame): boolean =>
     this.bytesOf(frame) !== frame.bytes && !sameBytes(this.bytesOf(frame), frame.bytes)
+
+  hasSecrets(frame: FoundFrame): boolean {
+    const state = this.find(frame)?.store.getState()
+    return frame.hasSecrets || (state !== undefined && documentSecrecy(state) !== undefined)
+  }
+
+  /** Whether its document has more secrets than were found in its text. */
+  readonly hasNewSecrets = (frame: FoundFrame): boolean => {
+    const state = this.find(frame)?.store.getState()
+    if (!state || !documentSecrecy(state)) return false
+    if (!frame.hasSecrets) return true
+    if (!this.#secretCounts.has(frame)) {
+      const found = layoutOf({ ...frame, formats: formatsOf(frame) }, undefined, frame.printed)
+      this.#secretCounts.set(frame, findMarkedSecrets(found).length)
+    }
+    return shownSecrets(state).length > this.#secretCounts.get(frame)!
+  }
 
   /** Why something of an input, or of an edit of one of its frames, is masked. */
   secrecyOf(found: InputResult | null): Secrecy | undefined {

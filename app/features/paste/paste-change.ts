@@ -1,16 +1,19 @@
 /** What a change of a paste's input, and the reading of it, do to the paste's state. */
 import type { Range } from '../../../codec/index.ts'
-import type { InputResult } from '../../workers/paste-types.ts'
+import type { InputResult, KnownFrame } from '../../workers/paste-types.ts'
+import { type BoxMask, isUnreadable, moveKnown, moveMasks, renewMasks, type TextSplice, toKnown } from './box-masks.ts'
 import { mayKeepText } from './keeping.ts'
 import type { Pasted, PasteState } from './paste.ts'
 import type { ShownText } from './shown-text.ts'
-import { moveRanges } from './text-change.ts'
+import { findChange, moveRanges } from './text-change.ts'
 
 /** What is left out stays. Texts and ranges are those of the box, which has the frames' edits. */
 export interface PasteChange extends Partial<Pick<Pasted, 'form' | 'part'>> {
   readonly input?: string | File
   /** What was pasted of the input. Its most important item is selected, and the chosen form and part are dropped. */
   readonly pasted?: Range | 'all' | undefined
+  /** What is new in the input. Without it, the two texts are compared, which repeated characters make ambiguous. */
+  readonly inserted?: Range | undefined
   /** Keystrokes without a pause are one undo step. */
   readonly isKeystroke?: boolean
   /** For an input in place of all the text: whether the user has made it. */
@@ -42,8 +45,40 @@ export function applyChange(before: Pasted, inBox: ShownText, change: PasteChang
     isRetyped,
     unjudged,
     keeping,
+    ...followText(inBox, text, change),
     isEdited: hasOwnText(before, text, change),
   } as const
+}
+
+export const toSplice = (before: string, text: string, { start, end } = findChange(before, text)): TextSplice => ({
+  start,
+  end: end + before.length - text.length,
+  growth: text.length - before.length,
+})
+
+function followText(inBox: ShownText, text: string, change: PasteChange): Pick<Pasted, 'masks' | 'known'> {
+  const { pasted, foreign, form } = change
+  const unread = (foreign === 'all' ? [{ start: 0, end: text.length }] : foreign ? [foreign] : []).map(
+    (range): BoxMask => ({ ...range, kind: 'unread' }),
+  )
+  if (pasted === 'all' || (!inBox.known && inBox.masks.length === 0)) return { masks: unread, known: null }
+  const splice = toSplice(inBox.text, text, change.inserted ?? pasted)
+  // The user's choice of a form counts for all that the text can give.
+  const bound = form ? toKnown(inBox.known?.frames.filter((frame) => isUnreadable(frame, inBox.masks))) : inBox.known
+  return {
+    masks: [...moveMasks(inBox.masks, splice), ...unread],
+    known: moveKnown(bound, inBox.masks, splice, text.slice(splice.start, splice.end + splice.growth)),
+  }
+}
+
+/** The masks and the bound frames after a reading. */
+export function bindText({ masks, known, part, unjudged }: Pasted, found: InputResult): Partial<Pasted> {
+  const bound = found.frames.filter((frame): frame is KnownFrame => frame.place !== undefined)
+  const keepsKnown = part !== null || found.frames.length === 0
+  return {
+    masks: renewMasks(masks, found.masks, unjudged !== null),
+    known: keepsKnown ? known : toKnown(bound, known?.isComplete),
+  }
 }
 
 /** Whether the next text has more than pastes that follow each other. The box writes the frames' edits into it. */

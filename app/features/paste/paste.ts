@@ -28,16 +28,16 @@ import {
   type PasteSelection,
   selectionOf,
 } from './paste-items.ts'
-import { type Keeping, mayKeepText } from './keeping.ts'
-import { applyChange, judgeWords, type PasteChange } from './paste-change.ts'
-import { type ShownText, writeEdits } from './shown-text.ts'
+import type { Keeping } from './keeping.ts'
+import { applyChange, bindText, judgeWords, type PasteChange } from './paste-change.ts'
+import { type ReadText, type ShownText, writeEdits } from './shown-text.ts'
 
 /** How long a long text must stay unchanged before it is read. A short one is read after each keystroke. */
 const DEBOUNCE_MS = 250
 const MAX_SHORT_TEXT_LENGTH = 20_000
 
 /** What an undo step restores: the input, the result of reading it, and the selection. */
-export interface Pasted extends PasteSelection {
+export interface Pasted extends PasteSelection, ReadText {
   /** As it was typed or pasted. The page writes the frames' edits into what it shows of it. */
   readonly text: string
   /** Binary data that is too large to be shown as text, in place of a text. */
@@ -76,14 +76,14 @@ export interface PasteState extends Pasted {
   readonly pastedFrames: number
   /** The last edited frame that a change of the text has removed, until that is undone. */
   readonly discarded: ByteDocument | undefined
-  /** The text that the box shows although it has a secret. */
-  readonly revealed?: string | undefined
   /** Grows with each edit of a frame. */
   readonly revision: number
 }
 
 const EMPTY: Omit<Pasted, 'document'> = {
   text: '',
+  masks: [],
+  known: null,
   file: null,
   form: null,
   linkedForm: null,
@@ -100,19 +100,10 @@ const EMPTY: Omit<Pasted, 'document'> = {
   selectedError: null,
 }
 
-const NO_LAST_CHANGE = { lastRead: null, isTyped: false, pastedFrames: 0, discarded: undefined, revealed: undefined }
+const NO_LAST_CHANGE = { lastRead: null, isTyped: false, pastedFrames: 0, discarded: undefined }
 
 function toPasted(state: PasteState): Pasted {
-  const {
-    step: _,
-    revision: _r,
-    lastRead: _l,
-    isTyped: _t,
-    pastedFrames: _p,
-    discarded: _d,
-    revealed: _v,
-    ...pasted
-  } = state
+  const { step: _, revision: _r, lastRead: _l, isTyped: _t, pastedFrames: _p, discarded: _d, ...pasted } = state
   return pasted
 }
 
@@ -156,12 +147,13 @@ export class Paste {
   }
 
   /** The text as the box shows it. */
-  showText({ text, found, status }: Pasted = this.state): ShownText {
+  showText(pasted: Pasted = this.state): ShownText {
+    const { found, status } = pasted
     // While a text is read, `found` is that of the one before.
-    if (!found || status !== 'read') return writeEdits({ text, found: null }, this.documents)
+    if (!found || status !== 'read') return writeEdits({ ...pasted, found: null }, this.documents)
     const { revision } = this.state
     if (this.#shownTexts.get(found)?.revision !== revision)
-      this.#shownTexts.set(found, { revision, shown: writeEdits({ text, found }, this.documents) })
+      this.#shownTexts.set(found, { revision, shown: writeEdits(pasted, this.documents) })
     return this.#shownTexts.get(found)!.shown
   }
 
@@ -193,14 +185,10 @@ export class Paste {
     return isEdited || found?.frames.some(this.documents.isEdited) === true
   }
 
-  reveal(revealed: string | undefined): void {
-    this.#store.setState({ revealed })
-  }
-
   /** Lets the text be stored, until more words are pasted into it. */
   keepText(): void {
-    const { found, lastRead } = this.state
-    const keeping = found && mayKeepText('typed', found) ? 'typed' : 'approved'
+    const { masks, found, lastRead } = this.state
+    const keeping = masks.length > 0 || this.documents.secrecyOf(found) ? 'approved' : 'typed'
     this.#store.setState({ keeping, lastRead: lastRead && { ...lastRead, keeping } })
   }
 
@@ -220,7 +208,9 @@ export class Paste {
    * `onRead` gets its frames before the page can draw them.
    */
   restore(earlier: Partial<Pasted>, onRead?: (frames: readonly FoundFrame[]) => void): void {
-    const pasted = { ...EMPTY, document: this.state.document, ...earlier }
+    const unread =
+      earlier.status === 'reading' ? [{ start: 0, end: earlier.text?.length ?? 0, kind: 'unread' as const }] : []
+    const pasted = { ...EMPTY, masks: unread, document: this.state.document, ...earlier }
     this.#halt()
     this.#counts = countFound(pasted.found)
     this.#pasted = undefined
@@ -296,7 +286,7 @@ export class Paste {
 
   #read(onRead?: (frames: readonly FoundFrame[]) => void): void {
     this.#halt()
-    const { text, file, form, linkedForm, part, unjudged } = this.state
+    const { text, file, form, linkedForm, part, unjudged, known } = this.state
     const stop = new AbortController()
     const finish = (found: InputResult): void => {
       if (stop.signal.aborted) return
@@ -314,6 +304,7 @@ export class Paste {
     const done = readInWorker(file ?? text, form ?? linkedForm ?? undefined, {
       signal: stop.signal,
       part: part ?? undefined,
+      known: known ?? undefined,
       pasted: unjudged === 'all' ? undefined : (unjudged ?? undefined),
       schemas: schemaStore.getState().sources,
       onStep: (step) => this.#store.setState({ step }),
@@ -335,6 +326,7 @@ export class Paste {
       status: 'read',
       found,
       ...(next && selectionOf(next, frames)),
+      ...bindText(this.state, found),
       ...judgeWords(this.state, found),
     }
     this.#publish(pasted, countMessages({ frames, items: added }))

@@ -5,8 +5,9 @@
  *
  * It is derived, and never stored. So it cannot disagree with those frames, and undoing an edit restores it exactly.
  */
-import { hexEncode, isInputProblem, type Range, SourceText } from '../../../codec/index.ts'
-import type { FoundFrame, InputResult } from '../../workers/paste-types.ts'
+import { hexEncode, isInputProblem, itemAt, overlaps, type Range, SourceText } from '../../../codec/index.ts'
+import type { FoundFrame, InputResult, KnownFrame, KnownFrames } from '../../workers/paste-types.ts'
+import { type BoxMask, toKnown } from './box-masks.ts'
 import type { FrameDocuments } from './frame-documents.ts'
 import { rewriteHex } from './rewrite-hex.ts'
 
@@ -14,6 +15,10 @@ import { rewriteHex } from './rewrite-hex.ts'
 export interface ReadText {
   readonly text: string
   readonly found: InputResult | null
+  /** The characters that the box does not show. */
+  readonly masks: readonly BoxMask[]
+  /** The stored frames that are bound to it. */
+  readonly known: KnownFrames | null
 }
 
 export interface ShownText extends ReadText {
@@ -34,9 +39,25 @@ const chunkOf = ({ found }: ReadText, frame: FoundFrame) =>
 const pastedSpans = (pasted: ReadText, frame: FoundFrame): readonly number[] =>
   chunkOf(pasted, frame)?.spans?.slice(2 * frame.start, 2 * (frame.start + frame.bytes.length)) ?? []
 
-/** Whether the edits of a frame are written into its text. */
-export const isEditedInText = (pasted: ReadText, frame: FoundFrame): boolean =>
-  isPlainHex(pasted, frame) || isHexWithNotes(pasted, frame)
+/** Whether the edits of a frame are written into its text. They are not where that would move a mask. */
+export function isEditedInText(pasted: ReadText, frame: FoundFrame, documents: FrameDocuments): boolean {
+  const spans = pastedSpans(pasted, frame)
+  const isMasked = documents.hasSecrets(frame) || overlaps(pasted.masks, spans[0]!, spans.at(-1)!)
+  // While only a part of the text is read, its frames are copies of the bound ones.
+  const isCopy = frame.place !== undefined && !pasted.known?.frames.includes(frame as KnownFrame)
+  return !isMasked && !isCopy && (isPlainHex(pasted, frame) || isHexWithNotes(pasted, frame))
+}
+
+/** The masks of a text, and one for the whole text of each frame in which an edit or a choice has shown a secret. */
+export function listAllMasks(pasted: ReadText, documents: FrameDocuments): readonly BoxMask[] {
+  const { text, found, masks } = pasted
+  const added = found?.frames.filter(documents.hasNewSecrets).map((frame) => {
+    const item = isInputProblem(found.parsed) ? undefined : itemAt(found.parsed, frame.chunk)
+    const { start, end } = item?.extent ?? { start: 0, end: text.length }
+    return { start, end: `${text}\n`.indexOf('\n', end) }
+  })
+  return added?.length ? [...masks, ...added] : masks
+}
 
 /** Whether a frame is hex on lines of its own, with nothing else but separators and comments. */
 function isPlainHex(pasted: ReadText, frame: FoundFrame): boolean {
@@ -77,7 +98,7 @@ export function writeEdits(pasted: ReadText, documents: FrameDocuments): ShownTe
   const written = new Map<FoundFrame, readonly number[]>()
   const shifts: { readonly from: number; readonly by: number }[] = []
   let [text, from] = ['', 0]
-  for (const frame of edited.filter((one) => isEditedInText(pasted, one))) {
+  for (const frame of edited.filter((one) => isEditedInText(pasted, one, documents))) {
     const spans = pastedSpans(pasted, frame)
     const moved: number[] = []
     text += pasted.text.slice(from, spans[0])
@@ -96,13 +117,25 @@ export function writeEdits(pasted: ReadText, documents: FrameDocuments): ShownTe
   const lineAt = (at: number): number => (source ??= new SourceText(text)).lineAt(at) + 1
   const spansOf = (frame: FoundFrame): readonly number[] =>
     written.get(frame) ?? written.set(frame, pastedSpans(pasted, frame).map(shift)).get(frame)!
+  const outdated = edited.filter((frame) => !written.has(frame))
+  const move = <T extends Range>(range: T): T => ({ ...range, start: shift(range.start), end: shift(range.end) })
+  const rewritten = new Set(written.keys())
+  const moveFrame = (frame: KnownFrame): KnownFrame => {
+    const place = { ...frame.place, range: move(frame.place.range), block: move(frame.place.block) }
+    if (!rewritten.has(frame)) return { ...frame, place }
+    const spans = spansOf(frame).map((at) => at - place.range.start)
+    return { ...documents.withEdits(frame), place: { ...place, spans } }
+  }
+  const masks = listAllMasks(pasted, documents)
   return {
     text,
     found: pasted.found,
+    masks: shifts.length === 0 ? masks : masks.map(move),
+    known: shifts.length === 0 ? pasted.known : toKnown(pasted.known?.frames.map(moveFrame)),
     documents,
-    outdated: edited.filter((frame) => !written.has(frame)),
+    outdated,
     spansOf,
-    move: ({ start, end }) => ({ start: shift(start), end: shift(end) }),
+    move,
     linesOf: ({ start, end }) => [lineAt(shift(start)), lineAt(Math.max(shift(start), shift(end) - 1))],
   }
 }

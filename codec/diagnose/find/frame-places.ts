@@ -1,11 +1,14 @@
 /** Where the bytes of a found frame are in its text. */
 import type { Range } from '../../bytes/range.ts'
-import { itemAt, type ParsedInput } from '../../input/model/parsed-input.ts'
+import { type InputChunk, itemAt, type ParsedInput } from '../../input/model/parsed-input.ts'
 import { lastNotAfter, type SourceText } from '../../input/model/source-text.ts'
 import type { FoundFrame } from './found-frame.ts'
 
+/** An input, which needs no bytes for this. */
+type PlacedInput = Pick<ParsedInput, 'documents'> & { readonly chunks: readonly Omit<InputChunk, 'bytes'>[] }
+
 /** An offset in the line that has a byte of a chunk, or in which the chunk begins. */
-export function locateByte(input: ParsedInput, chunk: number, byte: number): number | undefined {
+export function locateByte(input: PlacedInput, chunk: number, byte: number): number | undefined {
   const lines = input.chunks[chunk]?.lineStarts
   if (!lines || byte === 0) return itemAt(input, chunk)?.extent?.start
   return lines.offsets[lastNotAfter(lines.indexes, byte)]
@@ -14,7 +17,7 @@ export function locateByte(input: ParsedInput, chunk: number, byte: number): num
 /** From its first byte to its last, or its whole record or logged message. In a long text, its whole lines. */
 export function locateFrame(
   { chunk, start, bytes, printed }: Omit<FoundFrame, 'layout'>,
-  input: ParsedInput,
+  input: PlacedInput,
   source: SourceText,
 ): Range[] {
   const spans = printed ? undefined : input.chunks[chunk]?.spans

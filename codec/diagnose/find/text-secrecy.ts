@@ -29,7 +29,7 @@ type Frame = Omit<FoundFrame, 'layout'>
 
 /** What one reading of a text shows of its secrets. */
 export interface TextSecrets {
-  readonly parsed: Pick<ParsedInput, 'skipped'> | InputProblem
+  readonly parsed: ParsedInput | InputProblem
   readonly frames: readonly Frame[]
   /** The characters of the frames that have a secret, and the words that show one. */
   readonly places: readonly Range[]
@@ -38,6 +38,8 @@ export interface TextSecrets {
   /** Of the frames, or of a TLS key log. */
   readonly inBytes: Secrecy | undefined
   readonly inWords: boolean
+  /** Whether it is the reading of a part of the text, or of the text with something removed. */
+  readonly isRepaired?: true
 }
 
 /** Each group is what is left of a byte at the end of a run. */
@@ -131,7 +133,7 @@ export async function judgeText(text: string, detected?: TextSecrets): Promise<T
   const retry = async (other: string): Promise<TextSecrets | undefined> => {
     if (other.trim() === '' || other === text || whole.inBytes === 'secret') return undefined
     const read = await detect(other)
-    if (rankOf(read) > rankOf(whole)) whole = { ...read, places: [...read.places, ...whole.places] }
+    if (rankOf(read) > rankOf(whole)) whole = { ...read, places: [...read.places, ...whole.places], isRepaired: true }
     return read
   }
   const first = (await retry(repaired)) ?? whole

@@ -2,10 +2,13 @@
 import { flushSync } from 'react-dom'
 import { looksLikeSchema, type Range } from '../../../../codec/index.ts'
 import { acceptInput, withLineFeeds } from '../../../features/paste/accept-input.ts'
+import { breaksMaskedFrame } from '../../../features/paste/box-masks.ts'
+import { type PasteChange, toSplice } from '../../../features/paste/paste-change.ts'
 import type { Paste } from '../../../features/paste/paste.ts'
 import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
 import { findChange, isRetyped } from '../../../features/paste/text-change.ts'
 import { bufferKeys } from '../../../ui/input-buffer.ts'
+import { say } from '../../../ui/messages.ts'
 import { viewStore } from '../../../ui/view-store.ts'
 import { holdsFrame } from '../../../workers/run-job.ts'
 
@@ -43,7 +46,7 @@ function isInsideItem(paste: Paste, at: number): boolean {
  */
 export function placePaste(paste: Paste, box: HTMLTextAreaElement, added: string): boolean {
   if (box.selectionStart < box.selectionEnd || added.trim().length < MIN_ADDED_LENGTH) return false
-  const atCaret = (): string => onOwnLine(box.value, box.selectionStart, added)
+  const atCaret = (): string => onOwnLine(paste.showText().text, box.selectionStart, added)
   const place = (isNewFrame: boolean): void => {
     if (!box.isConnected) return
     if (isNewFrame) appendLines(paste, added)
@@ -59,15 +62,44 @@ export function placePaste(paste: Paste, box: HTMLTextAreaElement, added: string
 export const isKeyInput = ({ inputType = '', data }: Partial<InputEvent>): boolean =>
   /^delete|^insertLineBreak|Composition/.test(inputType) || (inputType === 'insertText' && (data?.length ?? 0) <= 2)
 
-/** Reads the box's new text. `replaced` is what an insertion has replaced of the old one. */
-export function changeText(paste: Paste, text: string, isTyped: boolean, replaced?: Range): void {
+/** What the browser has done to the box. Its texts have asterisks for what is masked. */
+interface BoxInput {
+  readonly drawn: string
+  readonly value: string
+  readonly caret: number
+  /** What an insertion has replaced of `drawn`. */
+  readonly replaced?: Range | undefined
+  readonly isTyped: boolean
+}
+
+/** Among asterisks, only the caret shows where a text has changed. */
+function findInserted({ drawn, value, caret, replaced }: BoxInput): Range {
+  const growth = value.length - drawn.length
+  const { start, end } = replaced
+    ? { start: replaced.start, end: replaced.end + growth }
+    : { start: caret - Math.max(0, growth), end: caret }
+  const fits = start >= 0 && start <= end && drawn.startsWith(value.slice(0, start)) && drawn.endsWith(value.slice(end))
+  return fits ? { start, end } : findChange(drawn, value)
+}
+
+/** Reads the box's new text. Returns where the change was, if it is refused. */
+export function changeText(paste: Paste, input: BoxInput): number | undefined {
   const before = paste.showText().text
-  const pasted = findPasted(before, text, replaced)
-  const added = replaced
-    ? { start: replaced.start, end: replaced.end + text.length - before.length }
-    : findChange(before, text)
-  const inserted = pasted === 'all' ? pasted : added
-  paste.change({ input: text, pasted, foreign: isTyped ? undefined : inserted, isKeystroke: isRetyped(before, text) })
+  const inserted = findInserted(input)
+  const { start, end } = toSplice(input.drawn, input.value, inserted)
+  const text = before.slice(0, start) + input.value.slice(start, inserted.end) + before.slice(end)
+  const pasted = findPasted(before, text, input.replaced)
+  const foreign = input.isTyped ? undefined : pasted === 'all' ? pasted : inserted
+  const isDone = tryChange(paste, { input: text, pasted, inserted, foreign, isKeystroke: isRetyped(before, text) })
+  return isDone ? undefined : start
+}
+
+function tryChange(paste: Paste, change: PasteChange & { readonly input: string }): boolean {
+  const { text, known, masks } = paste.showText()
+  const isRefused = breaksMaskedFrame(known, masks, toSplice(text, change.input, change.inserted))
+  if (isRefused) say('Asterisks stand for bytes of this frame, so its text cannot be changed. Edit the frame below.')
+  else paste.change(change)
+  return !isRefused
 }
 
 function findPasted(before: string, text: string, replaced: Range | undefined): Range | 'all' | undefined {
@@ -108,10 +140,8 @@ export function keepFocusThroughSteps({ history }: Paste): () => void {
 function insertText(paste: Paste, added: string, start: number): void {
   const { text } = paste.showText()
   const pasted = { start, end: start + added.length }
-  changeBox(
-    () => paste.change({ input: text.slice(0, start) + added + text.slice(start), pasted, foreign: pasted }),
-    pasted.end,
-  )
+  const input = text.slice(0, start) + added + text.slice(start)
+  changeBox(() => tryChange(paste, { input, pasted, inserted: pasted, foreign: pasted }), pasted.end)
 }
 
 export function appendLines(paste: Paste, lines: string): void {

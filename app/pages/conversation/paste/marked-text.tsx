@@ -110,13 +110,15 @@ function markItem(
 interface MarkedTextProps {
   /** The text in the box. While it is read, it differs from that of `pasted`. */
   readonly text: string
+  /** The same with its secrets masked. */
+  readonly drawn: string
   readonly pasted: Pasted | null
   readonly item: PasteItem | undefined
   readonly faulty: readonly ShownBytes[]
 }
 
 /** A text box cannot style parts of its text, so its own text is transparent, and this copy lies exactly below it. */
-export function MarkedText({ text, pasted, item, faulty }: MarkedTextProps) {
+export function MarkedText({ text, drawn, pasted, item, faulty }: MarkedTextProps) {
   const paste = usePaste()
   const shown = pasted && paste.showText(pasted)
   const chosenPart = usePasteState((state) => state.part)
@@ -160,7 +162,7 @@ export function MarkedText({ text, pasted, item, faulty }: MarkedTextProps) {
       : []
   return (
     <pre translate="no" ref={copy} aria-hidden="true">
-      {markUp(text, [
+      {markUp(drawn, [
         {
           Tag: 'span',
           ranges: part

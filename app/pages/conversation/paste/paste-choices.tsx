@@ -102,8 +102,7 @@ interface SkippedProps {
 function Skipped({ found, move }: SkippedProps) {
   const { parsed, skippedLines = 0 } = found
   const paste = usePaste()
-  const isRevealed = usePasteState(({ text, revealed }) => revealed === text)
-  const isShown = useView((view) => view.secretsShown) || isRevealed || !paste.documents.secrecyOf(found)
+  const isShown = useView((view) => view.secretsShown) || paste.showText().masks.length === 0
   const skipped = isInputProblem(parsed) ? [] : describeSkips(parsed.skipped)
   if (skipped.length === 0) return null
   return (

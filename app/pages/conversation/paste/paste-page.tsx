@@ -179,10 +179,10 @@ function TextView({ lacksText, isTyping }: TextViewProps) {
             This URL names a view of a pasted text that this browser does not have. Paste the text to continue.
           </p>
         )}
-        <TextEditor shown={shown} item={item} faults={faults.store}>
+        <TextEditor shown={shown} isTyped={isTyping} item={item} faults={faults.store}>
           {isEmpty && <BoxFoot />}
         </TextEditor>
-        <StorageLine className="is-below-text" />
+        <StorageLine className="is-below-text" hasBox />
         <Suspense>{found && item && hasList(found) && <ItemList shown={shown} selected={item} />}</Suspense>
         <Notes showsBytes={item?.kind !== 'error'} />
         {isEmpty && <StartingPoints />}

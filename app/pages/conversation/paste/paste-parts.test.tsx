@@ -73,8 +73,11 @@ it('masks a password in pasted bytes until it is asked for', async () => {
   const user = await paste('0000001d 0024 0001 00000002 0003 636c69 0000000c 00 75736572 00 736563726574')
   const password = '[data-path="body.AuthBytes.password"]'
   await expectToContain(password, '••••••••')
-  expect(screen.queryByRole('textbox', { name: 'Bytes in any form' })).toBeNull()
+  const box = screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Bytes in any form' })
+  expect(box.value).toMatch(/ 75736572 00 \*{12}$/)
+  expect(document.body.innerHTML).not.toContain('736563')
   await clickButton(user, 'Show secrets')
+  expect(box.value).toMatch(/ 00 736563726574$/)
   await expectToContain(password, 'secret')
   await clickButton(user, 'Hide secrets')
   await expectToContain(password, '••••••••')

@@ -1,4 +1,4 @@
-/** The edits of a stored paste. Its text is read again when it is opened, and another release may find other frames. */
+/** The edits of a stored paste. Releases up to 3.0.0 store only its text, in which this one may find other frames. */
 import { crc32c, hexText, sameBytes } from '../../../../codec/index.ts'
 import { type DocumentSource, type Formats, formatsOf } from '../../../document/source.ts'
 import { readFrame, type StoredFrame } from '../../../document/stored-frames.ts'
@@ -51,7 +51,9 @@ export function applyEdits(
       const { bytes, spec } = document.source()
       // Without other bytes, it only says how the frame is read. Releases up to 2.0.0 do not store `unedited`.
       const isAsFound = sameBytes(source.bytes, bytes)
-      document.restore(readFrame(isAsFound ? { ...source, bytes } : { unedited: { bytes, spec }, ...source }))
+      const own = isAsFound ? { ...source, bytes } : { unedited: { bytes, spec }, ...source }
+      // A spec counts as found, and so as a guess, only while it is the same object.
+      document.restore(readFrame(JSON.stringify(source.spec) === JSON.stringify(spec) ? { ...own, spec } : own))
     }
   })
   return places

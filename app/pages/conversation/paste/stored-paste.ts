@@ -1,32 +1,42 @@
 /**
- * A paste as a stored document. Its frames and their edits are always stored, with secrets masked. Its text is:
+ * A paste as a stored document. Its frames are stored as they were found, with their edits, and with secrets masked. Its
+ * text is:
  *
- *     typed, approved, or only bytes  ->  in the record
- *     pasted                          ->  in this tab only (tab-texts.ts); the record has the frames as its text
- *     hidden, as it has a secret      ->  nowhere
+ *     typed, approved, or only bytes  ->  in the record; masked, unless it is approved
+ *     pasted                          ->  in this tab only (tab-texts.ts), masked
  */
-import { crc32c, formatNumber, formatQuantity, specLabel, sumOf, visibleText } from '../../../../codec/index.ts'
+import { crc32c, sumOf } from '../../../../codec/index.ts'
 import type { DocumentSnapshot, Draft } from '../../../document/autosave.ts'
-import type { DocumentState } from '../../../document/byte-document.ts'
 import type { DocumentToken } from '../../../document/document-token.ts'
 import type { PageModel, Shown } from '../../../document/open-pages.ts'
+import { listOwnFiles } from '../../../document/own-files.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { formatsOf } from '../../../document/source.ts'
 import type { StoredDocument } from '../../../document/stored-documents.ts'
 import { FrameWriter, listParts } from '../../../document/stored-frames.ts'
+import { allowUnvetted } from '../../../document/stored-secrets.ts'
+import { toKnown } from '../../../features/paste/box-masks.ts'
+import { mayKeepText } from '../../../features/paste/keeping.ts'
 import { findSelectedItem } from '../../../features/paste/paste-items.ts'
 import type { Paste, Pasted } from '../../../features/paste/paste.ts'
-import { mayKeepText } from '../../../features/paste/keeping.ts'
+import { listAllMasks } from '../../../features/paste/shown-text.ts'
 import { PASTE_HREF } from '../../../routing/router.ts'
-import { foreignProtocolName } from '../../../text/foreign-protocol.ts'
-import { countRecords, type FoundFrame, type InputResult } from '../../../workers/paste-types.ts'
-import { writeFrames } from './frames-as-text.ts'
+import { withFills } from '../../../workers/masked-text.ts'
+import { type FoundFrame, MAX_MARKED_TEXT, type TextMask } from '../../../workers/paste-types.ts'
+import { describeContent, describeFrames, type Frame } from './describe-stored.ts'
 import { applyEdits, type EditedFrame, isChanged, rescueEdits } from './stored-edits.ts'
+import {
+  createPlacer,
+  type KeptFrame,
+  placeInHex,
+  readFrames,
+  type StoredReading,
+  writeReading,
+} from './stored-reading.ts'
 import { MAX_TAB_TEXT_LENGTH, TabText } from './tab-texts.ts'
-import { listOwnFiles } from '../../../document/own-files.ts'
 
-/** Since version 2, a text is a string. Before, it was a Blob, which WebKit's private windows do not store. */
-const VERSION = 2
+/** Version 3 has the `reading`. Before version 2, a text was a Blob, which WebKit's private windows do not store. */
+const VERSION = 3
 
 export interface PasteView extends Pick<Pasted, 'selected'> {
   readonly selectedError?: Pasted['selectedError']
@@ -37,17 +47,23 @@ export interface PasteView extends Pick<Pasted, 'selected'> {
 /** Its property names must not change. The optional ones are absent in what earlier releases stored. */
 interface StoredPaste extends Pick<Pasted, 'form'>, PasteView {
   readonly version?: number
-  /** The text or the file that was pasted; or one frame, which comes from the page of an API. */
+  /** The text or the file that was pasted; or one frame, which comes from another page. */
   readonly input: string | Blob | FoundFrame
   readonly edited: readonly EditedFrame[]
   readonly part?: Pasted['part']
   readonly linkedForm?: Pasted['linkedForm']
-  /** Set if `input` has only the frames of what was pasted. */
-  readonly derived?: { readonly tabText?: string | undefined }
+  /** Set if it has only the frames of what was pasted. With a `reading`, `input` is then empty. */
+  readonly derived?: { readonly tabText?: string | undefined; readonly isFile?: boolean }
+  readonly reading?: StoredReading
+  readonly masks?: readonly TextMask[]
+  readonly keeping?: Pasted['keeping']
 }
 
-/** A frame, and its document's state if it has one. */
-type Frame = readonly [FoundFrame, DocumentState | undefined]
+/** A state of a paste, as it is to be stored. */
+interface PasteDraft extends Pasted, PasteView {
+  readonly frames: readonly Frame[]
+  readonly selectedError: Pasted['selectedError']
+}
 
 const tabTexts = new WeakMap<DocumentToken, TabText<StoredPaste>>()
 
@@ -67,8 +83,10 @@ export const describePaste = (paste: Paste): PageModel => ({
 /** Where a text that is read can be kept. */
 export function placeText(paste: Paste, { text, keeping, found }: Pasted = paste.state): 'record' | 'tab' | 'none' {
   if (!found) return 'none'
-  if (mayKeepText(keeping, found) && !paste.documents.hasSecretEdits(found)) return 'record'
-  return text === '' || text.length > MAX_TAB_TEXT_LENGTH || paste.documents.secrecyOf(found) ? 'none' : 'tab'
+  // Only a text can be masked.
+  const isUnmasked = text === '' && keeping !== 'approved' && paste.documents.secrecyOf(found) !== undefined
+  if (mayKeepText(keeping, found) && !paste.documents.hasSecretEdits(found) && !isUnmasked) return 'record'
+  return text === '' || text.length > MAX_TAB_TEXT_LENGTH ? 'none' : 'tab'
 }
 
 function createDraft(paste: Paste): Draft | undefined {
@@ -84,13 +102,14 @@ function createDraft(paste: Paste): Draft | undefined {
   const changed = frames.flatMap(([frame, state]) => (state && isChanged(frame, state) ? listParts(state) : []))
   const hasEdits = paste.hasEdits(pasted)
   const files = listOwnFiles(frames.map(([frame, state]) => state ?? frame))
+  const [place, masks] = [placeText(paste, pasted), listAllMasks(pasted, paste.documents)]
   return {
     parts: [text, file, form, part, keeping, ...files, ...changed],
     files,
     isNeeded: found !== null,
     snapshot() {
       const view = paste.state.found === found ? readView(paste) : pasted
-      return writePaste({ ...pasted, ...view }, frames, placeText(paste, pasted), hasEdits)
+      return writePaste({ ...pasted, ...view, masks, frames }, place, hasEdits)
     },
   }
 }
@@ -110,36 +129,22 @@ export function showView(paste: Paste, { selected, selectedError = null, field }
   if (frame && field !== undefined) selectionStore.getState().select(paste.documents.of(frame).id, field, 'page')
 }
 
-function writePaste(
-  pasted: Pasted & PasteView,
-  frames: readonly Frame[],
-  place: ReturnType<typeof placeText>,
-  hasEdits: boolean,
-): DocumentSnapshot {
-  const { text, file, form, linkedForm, part, found, selected, selectedError, field, document } = pasted
+function writePaste(draft: PasteDraft, place: ReturnType<typeof placeText>, hasEdits: boolean): DocumentSnapshot {
+  const { file, found, frames, document } = draft
   const writer = new FrameWriter()
-  const writeWhole = (into: FrameWriter): StoredPaste => {
-    const edited = frames.flatMap(([frame, state], index) =>
-      state && isChanged(frame, state) ? { ...into.write(state), index, found: crc32c(frame.bytes) } : [],
-    )
-    const input = file ?? (text === '' ? frames[0]![0] : text)
-    return { version: VERSION, input, form, linkedForm, part, selected, selectedError, field, edited }
-  }
   if (place !== 'tab') tabTextOf(document).remove()
-  const tabText = place === 'tab' ? tabTextOf(document).write(writeWhole(new FrameWriter())) : undefined
-  const kept = place === 'record' ? [] : listKept(frames)
-  const content =
-    place === 'record' ? writeWhole(writer) : { ...writeDerived(kept, writer, pasted), derived: { tabText } }
+  const tabText = place === 'tab' ? tabTextOf(document).write(writeWhole(draft, new FrameWriter(), place)) : undefined
+  const kept = place === 'record' ? frames : listKept(frames)
+  const content = place === 'record' ? writeWhole(draft, writer, place) : writeDerived(draft, kept, writer, tabText)
   const { size, values, isMasked } = writer.describe(hasEdits)
   const isUnlisted = place !== 'record' && kept.length === 0
   const uneditedKind = file ? 'file' : 'paste'
-  const about = place === 'record' ? describeContent(found!, frames) : describeFrames(kept)
+  const sizeOfFrames = sumOf(kept, ([{ bytes }]) => bytes.length)
   return {
     href: PASTE_HREF,
     title: place !== 'record' || frames.length > 0 ? 'Pasted bytes' : 'Pasted text',
-    about,
-    size:
-      measureInput(content.input) + (place === 'record' ? size : sumOf(content.edited, ({ bytes }) => bytes.length)),
+    about: place === 'record' ? describeContent(found!, frames) : describeFrames(kept),
+    size: Math.max(measureInput(content.input), sizeOfFrames) + size,
     kind: hasEdits && !isUnlisted ? 'edited' : uneditedKind,
     values,
     isMasked,
@@ -149,50 +154,91 @@ function writePaste(
 }
 
 /** What counts as words is stored once it is edited, and a record then with both its key and its value. */
-function listKept(frames: readonly Frame[]): Frame[] {
+export function listKept(frames: readonly Frame[]): Frame[] {
   const isEdited = ([frame, state]: Frame): boolean =>
     state !== undefined && (state.unedited !== undefined || state.bytes !== frame.bytes)
   const editedRecords = new Set(frames.filter(isEdited).map(([frame]) => frame.printed?.record ?? frame))
-  return frames.filter(
-    ([frame, state]) =>
-      (state ?? frame).bytes.length > 0 && (editedRecords.has(frame.printed?.record ?? frame) || !frame.isWords),
-  )
+  return frames.filter(([frame]) => editedRecords.has(frame.printed?.record ?? frame) || !frame.isWords)
 }
 
-/** The text has the edits, so that they cannot be lost if a later release finds other frames in it. */
-function writeDerived(frames: readonly Frame[], writer: FrameWriter, pasted: Pasted & PasteView): StoredPaste {
-  const kept = frames.map(([frame, state]) => {
-    const source = { bytes: frame.bytes, spec: frame.spec, formats: formatsOf(frame) }
+/** The masked bytes of frames as they were found, and what their documents add. */
+function writeFrames(
+  frames: readonly Frame[],
+  writer: FrameWriter,
+  placeOf: (frame: FoundFrame) => KeptFrame['place'],
+) {
+  const edited: EditedFrame[] = []
+  const kept = frames.map(([frame, state], index): KeptFrame => {
     // A long log has many frames, and the worker has judged them.
-    const isPlain = !frame.hasSecrets && (!state || !isChanged(frame, state))
-    // The user may have edited a password out of words.
-    const own =
-      state?.unedited && frame.isWords ? { ...state, unedited: { ...state.unedited, bytes: new Uint8Array() } } : state
-    return { frame, source: isPlain ? source : writer.write(own ?? source), isPlain }
+    if (!frame.hasSecrets && (!state || !isChanged(frame, state)))
+      return { frame, bytes: frame.bytes, place: placeOf(frame) }
+    const found = { bytes: frame.bytes, spec: frame.spec, formats: formatsOf(frame) }
+    const stored = writer.write(state ?? found)
+    const { bytes } = !state || state.bytes === frame.bytes ? stored : writer.write(found, state)
+    // The checksum is that of masked bytes, or it would confirm a guess.
+    edited.push({ ...stored, index, found: crc32c(bytes) })
+    return { frame, bytes, place: placeOf(frame) }
   })
-  const isFile = pasted.file !== null
-  const input = isFile
-    ? new File(
-        kept.map(({ source }) => new Uint8Array(source.bytes)),
-        'Masked bytes',
-      )
-    : writeFrames(kept)
-  const isJson = typeof input === 'string' && input.startsWith('{')
-  // Hex does not say of which API a response is.
-  const isNamedByText = ({ spec, partner }: FoundFrame): boolean =>
-    isJson || spec.side === 'request' || partner !== undefined
-  // The checksum is that of masked bytes, or it would confirm a guess.
-  const edited = kept.flatMap(({ frame, source, isPlain }, index) =>
-    isPlain && isNamedByText(frame) ? [] : { ...source, index, found: crc32c(source.bytes) },
-  )
-  const selected = kept.findIndex(({ frame }) => frame === pasted.found?.frames[pasted.selected])
+  return { kept, edited }
+}
+
+const indexFrames = (frames: readonly Frame[]) => new Map(frames.map(([frame], index) => [frame, index]))
+
+function writeWhole(draft: PasteDraft, writer: FrameWriter, place: 'record' | 'tab'): StoredPaste {
+  const { text, file, form, linkedForm, part, keeping, found, frames, selected, selectedError, field } = draft
+  const isApproved = place === 'record' && keeping === 'approved'
+  if (isApproved) for (const [{ bytes }, state] of frames) allowUnvetted(state?.unedited?.bytes ?? bytes)
+  const masks = draft.masks.map(({ start, end, fill }) => ({ start, end, fill }))
+  const [placer, indexes] = [createPlacer(text, found!, masks.length > 0), indexFrames(frames)]
+  const { kept, edited } = writeFrames(frames, writer, (frame) => placer(frame, indexes.get(frame)!))
+  const input = file ?? (text === '' ? frames[0]![0] : isApproved ? text : withFills(text, masks))
+  // The storage of a tab is small, and the same release reads it.
+  const isPartial = place === 'tab' && text.length > MAX_MARKED_TEXT
+  const chunks = new Set(frames.flatMap(([{ hasSecrets, place, chunk }]) => (hasSecrets || place ? chunk : [])))
+  const stored = writeReading(isPartial ? kept.filter(({ frame }) => chunks.has(frame.chunk)) : kept, true)
+  const reading = { ...stored, isPartial: isPartial || undefined }
   return {
     version: VERSION,
     input,
+    form,
+    linkedForm,
+    part,
+    keeping,
+    masks,
+    reading,
+    edited,
+    selected,
+    selectedError,
+    field,
+  }
+}
+
+function writeDerived(draft: PasteDraft, frames: readonly Frame[], writer: FrameWriter, tabText?: string): StoredPaste {
+  const withoutOriginals = frames.map(([frame, state]): Frame => {
+    if (!frame.isWords || !state?.unedited) return [frame, state]
+    // The user may have edited a password out of words.
+    const unedited = { ...state.unedited, bytes: new Uint8Array() }
+    return [
+      { ...frame, bytes: state.bytes },
+      { ...state, unedited },
+    ]
+  })
+  const [all, nowhere] = [indexFrames(draft.frames), { start: 0, end: 0 }]
+  const indexes = new Map(withoutOriginals.map(([frame], i) => [frame, all.get(frames[i]![0])!]))
+  const placeOf = (frame: FoundFrame) =>
+    ({ index: indexes.get(frame)!, form: 'binary', range: nowhere, block: nowhere }) as const
+  const { kept, edited } = writeFrames(withoutOriginals, writer, placeOf)
+  const selected = kept.findIndex(({ place }) => place.index === draft.selected)
+  return {
+    version: VERSION,
+    input: '',
     form: null,
+    keeping: 'typed',
+    derived: { tabText, isFile: draft.file !== null },
+    reading: writeReading(kept, false),
     edited,
     selected: Math.max(0, selected),
-    field: selected < 0 ? undefined : pasted.field,
+    field: selected < 0 ? undefined : draft.field,
   }
 }
 
@@ -201,33 +247,20 @@ function measureInput(input: StoredPaste['input']): number {
   return input instanceof Blob ? input.size : input.bytes.length
 }
 
-function describeContent({ frames, items, explanation }: InputResult, [shown]: readonly Frame[]): string {
-  const [first] = frames
-  if (first?.printed) {
-    const { topic } = first.printed.record
-    const count = formatQuantity(countRecords(frames.filter(({ printed }) => printed)), 'record')
-    return topic ? `${count} of ${visibleText(topic)}` : count
+/** Without a `reading`, the frames are searched for. */
+function readInput({ reading, derived, masks }: StoredPaste, input: string | File): Partial<Pasted> {
+  const frames = reading ? readFrames(reading) : []
+  const known = toKnown(frames, !reading?.isPartial)
+  if (derived?.isFile && known) {
+    const parts = frames.map(({ bytes }) => new Uint8Array(bytes))
+    return { file: new File(parts, 'Masked bytes'), known }
   }
-  const name = shown ? nameFrame(shown) : (explanation?.answers[0]?.name ?? 'No bytes')
-  return withOthers(name, (frames.length || items.length) - 1)
-}
-
-/** A record's topic is a word of the text. */
-function describeFrames(kept: readonly Frame[]): string {
-  const frames = kept.map(([frame]) => frame)
-  if (!frames[0]) return ''
-  return frames[0].printed
-    ? formatQuantity(countRecords(frames), 'record')
-    : withOthers(nameFrame(kept[0]!), frames.length - 1)
-}
-
-const withOthers = (name: string, count: number): string =>
-  count > 0 ? `${name} and ${formatNumber(count)} more` : name
-
-/** As it is decoded now: the user may have named its API. */
-function nameFrame([{ foreign, spec: found }, state]: Frame): string {
-  const spec = state?.spec ?? found
-  return foreign && spec === found ? foreignProtocolName(foreign) : specLabel(spec)
+  if (derived && known) {
+    const inHex = placeInHex(frames, 3 * sumOf(frames, ({ bytes }) => bytes.length) <= MAX_MARKED_TEXT)
+    return { text: inHex.text, known: toKnown(inHex.frames, true) }
+  }
+  if (input instanceof File) return { file: input, known }
+  return { text: input, known, ...(masks && { masks: masks.map((mask) => ({ ...mask, kind: 'lasting' })) }) }
 }
 
 async function showStored(paste: Paste, { info, content }: StoredDocument, isFirst: boolean): Promise<Shown> {
@@ -238,24 +271,25 @@ async function showStored(paste: Paste, { info, content }: StoredDocument, isFir
   const id = record.derived?.tabText
   const inTab = id === undefined ? undefined : tabTextOf(document).read(id)
   const stored = inTab?.content ?? record
-  const { input, form, linkedForm = null, part = null, edited } = stored
-  // Whatever is in a record was allowed there, whatever it looks like.
-  const keeping = inTab ? 'no' : 'approved'
-  const start = { status: input === '' ? 'empty' : 'reading', form, keeping, isEdited: info.kind === 'edited' } as const
-  if (typeof input === 'string') paste.load({ ...start, linkedForm, part, text: input })
-  else if (!(input instanceof Blob)) paste.restoreFrame(input, start.isEdited)
-  else if (input instanceof File) paste.load({ ...start, file: input })
-  else paste.load({ ...start, linkedForm, part, text: await input.text() })
+  // Whatever an earlier release has in a record was allowed there, whatever it looks like.
+  const { input, form, linkedForm = null, part = null, edited, keeping = inTab ? 'no' : 'approved' } = stored
+  const isEdited = info.kind === 'edited'
+  const isEmpty = input === '' && !stored.reading?.frames.length
+  const start = { status: isEmpty ? 'empty' : 'reading', form, linkedForm, part, keeping, isEdited } as const
+  if (typeof input === 'string' || input instanceof File) paste.load({ ...start, ...readInput(stored, input) })
+  else if (input instanceof Blob) paste.load({ ...start, text: await input.text() })
+  else paste.restoreFrame(input, isEdited)
   const { text } = paste.state
   await paste.settled()
   const { found } = paste.state
   if (paste.state.document !== document) return 'whole'
-  if (!found) return input === '' ? 'whole' : 'failed'
+  if (!found) return isEmpty ? 'whole' : 'failed'
+  for (const { bytes } of found.frames) allowUnvetted(bytes)
   const places = applyEdits(paste, edited, found.frames)
   // What was pasted meanwhile stays selected.
   if (paste.state.text !== text) return 'changed'
   paste.history.clear()
-  if (paste.state.keeping === 'approved' && mayKeepText('typed', found)) paste.keepText()
+  if (paste.state.keeping === 'approved') paste.keepText()
   showView(paste, { ...stored, selected: places.get(stored.selected) ?? stored.selected })
   if (!stored.derived)
     rescueEdits(

@@ -1,4 +1,4 @@
-/** The texts that are not stored, in sessionStorage, so that they outlast a reload of their tab. */
+/** The texts that are not stored, with their secrets masked, in sessionStorage, so that they outlast a reload of their tab. */
 import { base64Decode, base64Encode } from '../../../../codec/index.ts'
 import { newId } from '../../../document/stored-documents.ts'
 
@@ -16,11 +16,13 @@ interface Entry<Content> {
 
 function toJson(_: string, value: unknown): unknown {
   if (value instanceof Uint8Array) return { $bytes: base64Encode(value) }
+  if (typeof value === 'bigint' || Number.isNaN(value)) return { $number: String(value) }
   return value instanceof Map ? { $map: [...value] } : value
 }
 
-function fromJson(_: string, value: { $bytes?: string; $map?: [string, string][] } | null): unknown {
+function fromJson(_: string, value: { $bytes?: string; $number?: string; $map?: [string, string][] } | null): unknown {
   if (value?.$bytes !== undefined) return base64Decode(value.$bytes)
+  if (value?.$number !== undefined) return value.$number === 'NaN' ? NaN : BigInt(value.$number)
   return value?.$map ? new Map(value.$map) : value
 }
 

@@ -1,44 +1,34 @@
 /** The box with the pasted text, which is always editable. It has the height that the frame below it leaves. */
-import {
-  type ComponentProps,
-  type KeyboardEvent,
-  type MouseEvent,
-  type ReactNode,
-  type RefObject,
-  useEffect,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from 'react'
+import { type MouseEvent, type ReactNode, type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import { type StoreApi, useStore } from 'zustand'
-import { formatCount, formatNumber, type Range, visibleText } from '../../../../codec/index.ts'
+import { formatCount, formatNumber, type Range } from '../../../../codec/index.ts'
 import { schemaStore } from '../../../document/schema-store.ts'
-import { nameSecrecy } from '../../../document/secret-content.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import type { ShownBytes } from '../../../document/shown-bytes.ts'
-import { withLineFeeds } from '../../../features/paste/accept-input.ts'
-import { PASTE_FIELD_PROPS } from '../../../features/paste/paste-box.tsx'
 import { findSelectedItem, listItemsIn } from '../../../features/paste/paste-items.ts'
 import { type Paste, type Pasted, usePaste, usePasteState } from '../../../features/paste/paste.ts'
 import type { ShownText } from '../../../features/paste/shown-text.ts'
 import { selectText } from '../../../features/paste/recognised.tsx'
-import { PASTE_FIELD, showPasteBox } from '../../../features/paste/show-paste-box.ts'
+import { showPasteBox } from '../../../features/paste/show-paste-box.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Icon } from '../../../ui/icons.tsx'
-import { undoDirection } from '../../../ui/keys.ts'
 import { Phrase } from '../../../ui/phrase.tsx'
 import { Splitter } from '../../../ui/splitter.tsx'
 import { useView } from '../../../ui/view-store.ts'
+import { overwrite, withAsterisks } from '../../../workers/masked-text.ts'
 import { type InputResult, MAX_MARKED_TEXT, type PasteItem } from '../../../workers/paste-types.ts'
 import { readInWorker } from '../../../workers/run-job.ts'
 import { hasList } from './describe-paste.ts'
-import { changeText, findBox, isKeyInput, placePaste, undoInBox } from './insert-text.ts'
+import { findBox } from './insert-text.ts'
 import { layoutInText, MarkedText } from './marked-text.tsx'
+import { PasteField } from './paste-field.tsx'
 import { byteAtCharacter } from './text-ranges.ts'
 import './text-editor.css'
 
 interface TextEditorProps {
   readonly shown: Pasted | null
+  /** Whether the user has begun to type the text on another page. */
+  readonly isTyped: boolean
   /** The selected item. */
   readonly item: PasteItem | undefined
   /** The frames on screen that have a fault. A store, so that a new verdict draws only the text again. */
@@ -47,7 +37,7 @@ interface TextEditorProps {
   readonly children: ReactNode
 }
 
-export function TextEditor({ shown, item, faults, children }: TextEditorProps) {
+export function TextEditor({ shown, isTyped, item, faults, children }: TextEditorProps) {
   const paste = usePaste()
   const faulty = useStore(faults)
   const inBox = paste.showText(usePasteState((state) => state))
@@ -55,42 +45,20 @@ export function TextEditor({ shown, item, faults, children }: TextEditorProps) {
   const isOriginal = inBox.outdated.length > 0 && text !== ''
   const isEmpty = usePasteState(({ status }) => status === 'empty')
   const awaitsFrames = usePasteState(({ status, found }) => status === 'reading' && !found)
-  const secrecy = usePasteState(({ found }) => paste.documents.secrecyOf(found))
-  const secretsShown = useView((view) => view.secretsShown)
-  const typed = usePasteState((state) => state.text)
-  const isRevealed = usePasteState(({ revealed }) => revealed === typed)
-  const [isOpen, setOpen] = useState(isRevealed)
-  const [isJustPasted, setJustPasted] = useState(!isRevealed)
+  const drawn = useDrawnText(inBox)
+  const [isOpen, setOpen] = useState(isTyped)
+  const [isJustPasted, setJustPasted] = useState(!isTyped)
   const selection = useTextSelection()
   const scroller = useRef<HTMLDivElement>(null)
   const isCut = useFittedHeight(scroller, shown, isOpen, faulty) || text.length > MAX_MARKED_TEXT
   const unmarked = text.length > MAX_MARKED_TEXT && item?.kind === 'error' ? item.ranges[0] : undefined
   useEffect(() => showUnmarked(unmarked), [unmarked])
-  if (secrecy && !secretsShown && !isRevealed)
-    return (
-      <div className="paste-source is-masked">
-        <Phrase>{`The text is hidden because it holds ${nameSecrecy(secrecy)}.`}</Phrase>
-        <Button
-          id={PASTE_FIELD}
-          variant="line"
-          ref={takeLostFocus}
-          onKeyDown={(event) => undoOnKey(paste, event)}
-          onClick={() => paste.reveal(typed)}
-        >
-          Show text
-        </Button>
-      </div>
-    )
   const onClick = ({ currentTarget: { selectionStart, selectionEnd } }: MouseEvent<HTMLTextAreaElement>): void => {
     setJustPasted(false)
     if (selectionStart === selectionEnd) selectAt(paste, inBox, selectionStart, faulty)
   }
   const onInput = ({ inputType, data }: InputEvent): void => {
     const isKeystroke = data?.length === 1 || /^deleteContent|^insertLineBreak/.test(inputType)
-    // The box must not vanish while a secret is typed. A pasted text is not revealed, also not by a key before it is read.
-    const isTyped = isKeystroke || inputType.includes('Composition')
-    const isAllowed = isRevealed || paste.state.status !== 'reading'
-    paste.reveal(isTyped && isAllowed ? findBox()?.value : undefined)
     setJustPasted(!isKeystroke)
     if (isKeystroke || isEmpty) setOpen(isKeystroke)
   }
@@ -103,11 +71,11 @@ export function TextEditor({ shown, item, faults, children }: TextEditorProps) {
       <div ref={scroller} className={text.length > MAX_MARKED_TEXT ? 'text-editor is-plain' : 'text-editor'}>
         <div>
           {text.length <= MAX_MARKED_TEXT && !isEmpty && (
-            <MarkedText text={text} pasted={shown} item={item} faulty={faulty} />
+            <MarkedText text={text} drawn={drawn} pasted={shown} item={item} faulty={faulty} />
           )}
           <PasteField
-            value={text}
-            autoFocus={isRevealed || isEmpty}
+            value={drawn}
+            autoFocus={isTyped || isEmpty}
             onInput={({ nativeEvent }) => onInput(nativeEvent)}
             onClick={onClick}
             onPaste={() => setJustPasted(true)}
@@ -138,8 +106,21 @@ export function TextEditor({ shown, item, faults, children }: TextEditorProps) {
   )
 }
 
-function takeLostFocus(element: HTMLElement | null): void {
-  if (document.activeElement === document.body) element?.focus()
+/** The text with asterisks for its secrets, and with blanks for what may still turn out to have one. */
+function useDrawnText({ text, masks }: ShownText): string {
+  const isShown = useView((view) => view.secretsShown)
+  const isReading = usePasteState(({ status }) => status === 'reading')
+  return useMemo(() => {
+    if (isShown) return text
+    const unread = masks.filter(({ kind }) => kind === 'unread')
+    // Thousands of lines take long to lay out.
+    if (isReading && unread.some(({ start, end }) => end - start === text.length)) return ' '.repeat(text.length)
+    const masked = withAsterisks(
+      text,
+      masks.filter(({ kind }) => kind !== 'unread'),
+    )
+    return isReading ? overwrite(masked, unread, () => ' ') : masked
+  }, [text, masks, isShown, isReading])
 }
 
 /** A text that is too long for marks is scrolled by its caret. */
@@ -306,59 +287,5 @@ function SelectionOffer({ text, start, end }: Range & { readonly text: string })
       </Button>
       <Phrase>{formatCount(read.size, 'byte')}</Phrase>
     </p>
-  )
-}
-
-function undoOnKey(paste: Paste, event: KeyboardEvent): void {
-  const direction = undoDirection(event)
-  if (!direction) return
-  event.preventDefault()
-  undoInBox(paste, direction === 'redo')
-}
-
-function PasteField(props: ComponentProps<'textarea'>) {
-  const paste = usePaste()
-  const file = usePasteState((state) => state.file)
-  const element = useRef<HTMLTextAreaElement>(null)
-  const replaced = useRef<Range>(undefined)
-  // React's `onBeforeInput` is another event, which not all browsers fire for a paste.
-  useLayoutEffect(() => {
-    const box = element.current!
-    const onBeforeInput = (event: InputEvent): void => {
-      // From the browser's menu.
-      if (event.inputType.startsWith('history')) {
-        event.preventDefault()
-        return undoInBox(paste, event.inputType === 'historyRedo')
-      }
-      const at = { start: box.selectionStart, end: box.selectionEnd }
-      const isInsertion = event.inputType === 'insertText' || event.inputType === 'insertFromPaste'
-      const added = isInsertion ? withLineFeeds(event.data ?? '') : ''
-      if (placePaste(paste, box, added)) return event.preventDefault()
-      replaced.current = isInsertion ? at : undefined
-      // The same text again fires no change, but is a new attempt.
-      if (added === box.value && at.end - at.start === added.length && isInsertion)
-        changeText(paste, added, isKeyInput(event), at)
-    }
-    box.addEventListener('beforeinput', onBeforeInput)
-    return () => box.removeEventListener('beforeinput', onBeforeInput)
-  }, [paste])
-  return (
-    <textarea
-      translate="no"
-      {...PASTE_FIELD_PROPS}
-      ref={element}
-      placeholder={
-        file
-          ? `${visibleText(file.name)}: binary data, ${formatNumber(file.size)} bytes`
-          : 'Paste text, or drop files here'
-      }
-      aria-describedby="paste-found"
-      onKeyDown={(event) => undoOnKey(paste, event)}
-      onChange={({ target, nativeEvent }) => {
-        changeText(paste, target.value, isKeyInput(nativeEvent), replaced.current)
-        replaced.current = undefined
-      }}
-      {...props}
-    />
   )
 }

@@ -1,11 +1,12 @@
 /** Update text: writes each frame with its edits as a line of hex. The words around its old bytes become comments. */
-import { hexText, isInputProblem, type Range, sameBytes, sumOf } from '../../../../codec/index.ts'
+import { hexText, isInputProblem, overlaps, type Range, sameBytes, sumOf } from '../../../../codec/index.ts'
 import { MAX_HEX_TEXT_BYTES } from '../../../features/paste/accept-input.ts'
 import { startPaste } from '../../../features/paste/active-paste.ts'
 import { Paste } from '../../../features/paste/paste.ts'
 import type { ShownText } from '../../../features/paste/shown-text.ts'
 import { navigate, PASTE_HREF } from '../../../routing/router.ts'
 import { warn } from '../../../ui/messages.ts'
+import { withAsterisks } from '../../../workers/masked-text.ts'
 import type { InputResult, PasteItem } from '../../../workers/paste-types.ts'
 import { readInWorker } from '../../../workers/run-job.ts'
 
@@ -31,7 +32,7 @@ export async function updateText(paste: Paste): Promise<void> {
     const isExact =
       read.frames.length === frames.length && read.frames.every(({ bytes }, i) => sameBytes(bytes, frames[i]!))
     if (!isExact) continue
-    paste.change({ input, form: form ?? null, part: null })
+    paste.change({ input, inserted: { start: 0, end: input.length }, form: form ?? null, part: null })
     return
   }
   warn(REFUSAL)
@@ -49,8 +50,20 @@ function openAsFile(paste: Paste, frames: readonly Uint8Array[]): void {
 
 const isError = ({ kind }: PasteItem): boolean => kind === 'error'
 
+/** Nothing would recognise the part of a secret that a note beside its bytes has. */
+function maskFrameLines({ text, masks, move }: ShownText, { items, frames }: InputResult): string {
+  const hasSecrets = (item: PasteItem): boolean => item.kind === 'frame' && frames[item.index]!.hasSecrets
+  const ranges = items.filter(hasSecrets).flatMap(({ ranges: own }) => own.map(move))
+  const lines = ranges.map(({ start, end }) => ({ start, end: `${text}\n`.indexOf('\n', end) }))
+  return withAsterisks(
+    text,
+    masks.filter(({ start, end }) => overlaps(lines, start, end)),
+  )
+}
+
 function writeFramesAsHex(shown: ShownText, found: InputResult): string {
-  const { text, documents, linesOf } = shown
+  const { documents, linesOf } = shown
+  const text = maskFrameLines(shown, found)
   const errorLines = new Set<number>()
   for (const [first, last] of found.items.filter(isError).flatMap(({ ranges }) => ranges.map(linesOf)))
     for (let line = first; line <= last; line++) errorLines.add(line - 1)
