@@ -371,5 +371,5 @@ it('lists only the typed member of a JSON value, also after a reload', { tags: '
   sessionStorage.clear()
   await page.tab.reload()
   await page.edit('bob', 0, 'payload.user')
-  expect((await page.list())[0]!.values).toEqual(['retries 5', 'user "bob"'])
+  expect((await page.list())[0]!.values).toEqual(['user "bob"', 'retries 5'])
 })
