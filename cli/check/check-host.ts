@@ -1,4 +1,5 @@
 /** Gives the check of a broker its connections and its clock. */
+import { setMaxListeners } from 'node:events'
 import { API, type CheckHost, ERROR, visibleText } from '../../codec/index.ts'
 import { SendError } from '../broker/connection.ts'
 import { orError, type Sender } from '../broker/sender.ts'
@@ -34,7 +35,10 @@ async function findLoginNeed({ cluster, options }: Sender, signal: AbortSignal):
 /** The errors of the network, as opposed to those of TLS and SASL. */
 const NETWORK_ERROR = /^Cannot connect to .*: (?:connection refused|timed out|connect E)/
 
-export const createCheckHost = (sender: Sender, progress: (text: string) => void, signal: AbortSignal): CheckHost => ({
+/** After Ctrl+C, the time to leave groups and end transactions. A first JoinGroup can take three seconds of it. */
+const LINGER_MS = 5000
+
+const createHost = (sender: Sender, signal: AbortSignal): CheckHost => ({
   async connect(listener) {
     const link = await orError(sender.openLink(listener, signal))
     return link instanceof SendError ? { message: link.message, isSetup: !NETWORK_ERROR.test(link.message) } : link
@@ -43,5 +47,16 @@ export const createCheckHost = (sender: Sender, progress: (text: string) => void
   now: () => Date.now(),
   wait: (ms, woken) => wait(ms, signal, woken),
   isCancelled: () => signal.aborted,
-  onStart: (id, index, count) => progress(`Check ${index + 1} of ${count}: ${id}. Ctrl+C stops.`),
 })
+
+export function createCheckHost(sender: Sender, progress: (text: string) => void, signal: AbortSignal): CheckHost {
+  const late = new AbortController()
+  signal.addEventListener('abort', () => setTimeout(() => late.abort(), LINGER_MS).unref())
+  // The groups of all versions wait at the same time.
+  setMaxListeners(0, signal, late.signal)
+  return {
+    ...createHost(sender, signal),
+    lingering: createHost(sender, late.signal),
+    onStart: (id, index, count) => progress(`Check ${index + 1} of ${count}: ${id}. Ctrl+C stops.`),
+  }
+}

@@ -1,8 +1,9 @@
 /** `wirescope check`: tells what a broker, a proxy or a mock does wrong. */
-import { BROKER_CHECKS, checkBroker, type CheckReport, groupOfRun, loadCodecs, quotedText } from '../../codec/index.ts'
+import { BROKER_CHECKS, checkBroker, type CheckReport, loadCodecs, prefixOfRun, quotedText } from '../../codec/index.ts'
 import { ACCESS_OPTIONS, readBrokerOptions, SECURITY_HELP } from '../broker/broker-options.ts'
 import { Sender } from '../broker/sender.ts'
 import { createCheckHost } from '../check/check-host.ts'
+import { showFailures, warnOfRecords } from '../check/check-page.ts'
 import { formatCheckJson, formatCheckReport } from '../check/check-report.ts'
 import { choiceOption, flagOption, textOption } from '../process/arguments.ts'
 import { COLOUR_CHOICES, painter } from '../process/colours.ts'
@@ -25,9 +26,15 @@ Without --allow-writes, it writes and creates nothing.
 Options:
 ${columns([
   ['--topic NAME', 'also check reading this topic'],
-  ['--allow-writes', 'also write to the topic, which the broker may create. Use a scratch topic: the records stay'],
+  [
+    '--allow-writes',
+    'also create and write to the topic, with groups and transactions. Use a scratch topic: the records stay',
+  ],
+  ['--only ID,...', 'run only these checks, and those that they need'],
   ['--skip ID,...', 'leave out these checks, and those that depend on them'],
+  ['--allow-failure ID,...', 'accept that these checks fail, and run those that depend on them'],
   ['--fail-on warning', 'exit with status 1 after a warning too'],
+  ['--open', 'show the exchanges of failures and warnings in the browser, until Ctrl+C'],
   ['--save FILE', 'write all connections as pcapng, without their logins'],
   ['-f, --format FORMAT', 'text (default) or json'],
   ['--color WHEN', 'auto (default), always or never'],
@@ -41,6 +48,7 @@ Exit status: 0 no check failed; 1 a check failed, the topic could not be read or
 Examples:
   wirescope check localhost:9092
   wirescope check localhost:9092 --topic scratch --allow-writes
+  wirescope check localhost:9092 --topic scratch --allow-writes --only group-rebalance --open
   wirescope check kafka-1:9093 --command-config client.properties --topic orders --format json
 `
 
@@ -50,6 +58,9 @@ export const CHECK: Command = {
     ...ACCESS_OPTIONS,
     topic: { type: 'string' },
     skip: { type: 'string', multiple: true },
+    only: { type: 'string', multiple: true },
+    'allow-failure': { type: 'string', multiple: true },
+    open: { type: 'boolean' },
     'fail-on': { type: 'string' },
     save: { type: 'string' },
     format: { type: 'string', short: 'f' },
@@ -59,18 +70,12 @@ export const CHECK: Command = {
   run: check,
 }
 
-const SAVED_RECORDS = {
-  own: undefined,
-  others: 'has records that this check did not write',
-  unknown: 'may have records that this check did not write',
-} as const
-
-function readSkipped({ values }: Arguments): string[] {
-  const ids = ((values.skip ?? []) as readonly string[]).flatMap((list) => list.split(',')).map((id) => id.trim())
+function readIds({ values }: Arguments, option: string): string[] {
+  const ids = ((values[option] ?? []) as readonly string[]).flatMap((list) => list.split(',')).map((id) => id.trim())
   const known = BROKER_CHECKS.map(({ id }) => id)
   const unknown = ids.find((id) => !known.includes(id))
   if (unknown !== undefined)
-    throw new UsageError(`--skip: there is no check "${unknown}". There are ${known.join(', ')}`)
+    throw new UsageError(`--${option}: there is no check "${unknown}". There are ${known.join(', ')}`)
   return ids
 }
 
@@ -90,7 +95,9 @@ function readAddress({ positionals: [address, ...more] }: Arguments): string {
 }
 
 async function check(args: Arguments, io: Io): Promise<number> {
-  const [topic, skipped] = [readTopic(args), readSkipped(args)]
+  const topic = readTopic(args)
+  const ids = { skipped: readIds(args, 'skip'), only: readIds(args, 'only'), allowed: readIds(args, 'allow-failure') }
+  const opens = flagOption(args, 'open')
   const failOn = choiceOption(args, 'fail-on', ['error', 'warning'])
   const isJson = choiceOption(args, 'format', ['text', 'json']) === 'json'
   const paint = painter(choiceOption(args, 'color', COLOUR_CHOICES) ?? 'auto', io)
@@ -108,23 +115,30 @@ async function check(args: Arguments, io: Io): Promise<number> {
   const runId = crypto.randomUUID().slice(0, 8)
   if (allowsWrites)
     io.note(
-      `Writing to the topic ${quotedText(topic!)}: about 50 records (300 kB) will stay there, and the offsets of the group ${groupOfRun(runId)}.`,
+      `Writing to the topic ${quotedText(topic!)}: it will stay, with about 320 records (330 kB). So will the offsets, empty groups and transactional ids named ${prefixOfRun(runId)}-….`,
     )
   const cancel = new AbortController()
-  void io.stopped().then(() => cancel.abort())
+  const stopped = io.stopped()
+  void stopped.then(() => cancel.abort())
   const host = createCheckHost(new Sender(options, conversation), (text) => io.status?.(text), cancel.signal)
   let report: CheckReport
   try {
-    report = await checkBroker({ ...broker, topic, allowsWrites, timeoutMs, skipped, runId }, host)
+    report = await checkBroker(
+      { ...broker, topic, allowsWrites, timeoutMs, ...ids, keepsOthersRecords: opens, runId },
+      host,
+    )
   } finally {
     io.status?.('')
     conversation?.end()
   }
   const isSaved = (await recorded) !== false
   const { results, shortfall, owner } = report
-  if (file && SAVED_RECORDS[owner] !== undefined) io.note(`${name!} ${SAVED_RECORDS[owner]}.`)
+  if (name !== undefined) warnOfRecords(name, owner, io)
   if (isJson && shortfall !== undefined) io.note(shortfall)
-  await io.write(isJson ? formatCheckJson(report) : formatCheckReport(report, paint))
-  const hasFailed = results.some(({ status }) => status === 'failed' || status === failOn)
+  await io.write(isJson ? formatCheckJson(report) : formatCheckReport(report, paint, opens))
+  if (opens && !cancel.signal.aborted) await showFailures(report, stopped, io)
+  const hasFailed = results.some(
+    (one) => 'isAllowed' in one && !one.isAllowed && (one.status === 'failed' || one.status === failOn),
+  )
   return hasFailed || shortfall !== undefined || !isSaved ? EXIT.broken : EXIT.decoded
 }

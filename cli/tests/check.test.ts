@@ -45,7 +45,7 @@ describe('a peer that is no broker', () => {
     expect(out).toContain(words)
     expect([status, out.trimEnd().split('\n').at(-1)]).toEqual([
       1,
-      expect.stringMatching(/^\d passed, 1 failed, 0 warnings, 3\d skipped$/),
+      expect.stringMatching(/^\d passed, 1 failed, 0 warnings, 7\d skipped$/),
     ])
   })
 
@@ -77,11 +77,63 @@ it('prints JSON, and saves the connections', async () => {
   const { out } = await runWith(['check', address, '-f', 'json', '--save', 'run.pcapng'], '', { ...NEVER, create })
   const { checks } = JSON.parse(out) as { checks: object[] }
   expect(checks.slice(0, 3)).toEqual([
-    { id: 'frame', status: 'passed', message: expect.stringContaining('its size') as string },
-    { id: 'api-versions', status: 'failed', message: expect.stringContaining('is malformed') as string },
+    { id: 'frame', status: 'passed', message: expect.stringContaining('its size') as string, sent: 'ApiVersions v4' },
+    {
+      id: 'api-versions',
+      status: 'failed',
+      message: expect.stringContaining('is malformed') as string,
+      sent: 'ApiVersions v4',
+    },
     { id: 'same-connection', status: 'skipped', message: 'api-versions failed' },
   ])
   expect((await runWith(['frames'], Buffer.concat(saved))).out).toContain('ApiVersions')
+})
+
+const listenMalformed = (size = 4) =>
+  listen((socket, request) =>
+    socket.end(Buffer.concat([headOf(size.toString(16).padStart(8, '0'), request), Buffer.alloc(size - 4, 0xff)])),
+  )
+
+it('omits a long command, and names --open once', async () => {
+  const { out } = await runWith(['check', await listenMalformed(60)], '', NEVER)
+  expect([out.includes('Show'), out.match(/--open/g)]).toEqual([false, ['--open']])
+})
+
+it('keeps an allowed failure in the JSON, and succeeds', async () => {
+  const args = [
+    'check',
+    await listenMalformed(),
+    '-f',
+    'json',
+    '--only',
+    'api-versions',
+    '--allow-failure',
+    'api-versions',
+  ]
+  const { status, out } = await runWith(args, '', NEVER)
+  expect([status, (JSON.parse(out) as { checks: object[] }).checks[1]]).toMatchObject([
+    0,
+    { status: 'failed', allowed: true },
+  ])
+})
+
+it('serves the failed exchange with --open, only for the token', async () => {
+  const stopped = Promise.withResolvers<undefined>()
+  const printed = Promise.withResolvers<URL>()
+  const note = (text: string): void => {
+    if (text.startsWith('Page:')) printed.resolve(new URL(text.slice(5).trim()))
+  }
+  const world = { stopped: () => stopped.promise, note, openUrl: () => Promise.resolve(true) }
+  const running = runWith(['check', await listenMalformed(), '--open'], '', world)
+  const url = await printed.promise
+  const get = (secret: string) => fetch(new URL('/live/check', url), { headers: { 'x-wirescope-secret': secret } })
+  expect((await get('wrong')).status).toBe(403)
+  expect(await (await get(url.hash.replace('#secret=', ''))).json()).toMatchObject([
+    { id: 'api-versions', status: 'failed', apiKey: 18, version: 4, response: '000000041a2b3c82' },
+  ])
+  stopped.resolve(undefined)
+  const { status, out } = await running
+  expect([status, out]).toEqual([1, expect.not.stringContaining('--open')])
 })
 
 it('prints what is known after Ctrl+C', async () => {
@@ -102,6 +154,8 @@ it.each([
   [['a:1', 'b:1'], 'one broker at a time'],
   [['a:1', '--allow-writes'], 'scratch topic'],
   [['a:1', '--topic', 'a b'], '--topic needs'],
+  [['a:1', '--only', 'nope'], '--only: there is no check'],
+  [['a:1', '--allow-failure', 'nope'], '--allow-failure: there is no check'],
   [['a:1', '--skip', 'fetch,nope'], 'no check "nope"'],
 ])('refuses %j', async (args, words) => {
   const { status, notes } = await runWith(['check', ...args])

@@ -41,6 +41,7 @@ export class MemoryBroker {
   #timers: { time: number; run: () => void }[] = []
   readonly #connections = new Set<Connection>()
   #isStopped = false
+  #fetchCount = 0
 
   constructor(
     private readonly traits: Traits,
@@ -108,8 +109,10 @@ export class MemoryBroker {
   #isFatal(api: string, frame: Buffer): boolean {
     const { traits } = this
     if (traits.has('crashes') && api === 'ListOffsets') this.#isStopped = true
+    if (traits.has('crashes-on-v2') && api === 'ApiVersions' && frame.readInt16BE(6) === 2) this.#isStopped = true
     return (
       this.#isStopped ||
+      api === 'DescribeLogDirs' ||
       (traits.has('needs-login') && api !== 'ApiVersions') ||
       (traits.has('null-client-id') && frame.readInt16BE(12) === -1) ||
       (traits.has('small-buffer') && frame.length > 65_536)
@@ -126,6 +129,7 @@ export class MemoryBroker {
       if (!body || !connection.isOpen) return
       const header = { correlationId: frame.readInt32BE(8) }
       const bytes = encodeFrame({ side: 'response', apiKey, version: inVersion, header, body: body as StructValue })
+      if (traits.has('small-response') && bytes.length > 65_536) return this.#close(connection)
       connection.listener.onBytes(new Uint8Array(this.tamper(Buffer.from(bytes), api, version)))
       if (traits.has('one-request')) this.#close(connection)
     }
@@ -134,6 +138,7 @@ export class MemoryBroker {
       return respond({ errorCode: isRefused ? 35 : 0, apiKeys: this.#listApis() }, isRefused ? 0 : Math.min(version, 4))
     }
     const body = partOf(decodeAs(frame, { format: 'size+header+body', side: 'request' }), 'body') as StructValue
+    if (api === 'Fetch' && traits.has('quota') && this.#fetchCount++ % 3 === 0) return respond({ throttleTimeMs: 300 })
     if (api !== 'Fetch' || !logs.isAtEnd(body) || traits.has('never-waits')) {
       respond(logs.respond(api, body))
       if (api === 'Produce' && !traits.has('never-wakes')) for (const timer of this.#timers) timer.time = this.#now
@@ -154,8 +159,12 @@ export class MemoryBroker {
       ...VERSIONS,
       ...(traits.has('needs-login') && { SaslHandshake: [0, 1] }),
       ...(traits.has('only-new') && { Metadata: [9, 9] }),
+      ...(traits.has('only-new-hello') && { ApiVersions: [4, 4] }),
+      ...(traits.has('promises-log-dirs') && { DescribeLogDirs: [1, 2] }),
+      ...(traits.has('promises-more') && { DeleteTopics: [1, 6], DescribeGroups: [0, 5], Produce: [0, 4] }),
     }
     return Object.entries(versions)
+      .filter(([name]) => !traits.has(`lacks-${name}`))
       .filter(([name]) => name !== 'ApiVersions' || !traits.has('lacks-itself'))
       .map(([name, [minVersion, maxVersion]]) => ({ apiKey: getApi(name)!.apiKey, minVersion, maxVersion }))
   }

@@ -16,11 +16,19 @@ const list = (value: unknown): StructValue[] => value as StructValue[]
 const recordsOf = (bytes: Uint8Array) =>
   [...listBatches(bytes)].flatMap((batch) => [...listRecords(batch, () => undefined)])
 
+/** Whether a batch of an idempotent producer does not follow the last one of its id and epoch. */
+function hasGap(log: readonly Stored[], batch: Buffer): boolean {
+  const producerOf = (bytes: Buffer): Buffer => bytes.subarray(43, 53)
+  const last = log.findLast(({ bytes }) => producerOf(bytes).equals(producerOf(batch)))?.bytes
+  const sequence = batch.readInt32BE(53)
+  return sequence >= 0 && sequence !== (last ? last.readInt32BE(53) + last.readInt32BE(57) : 0)
+}
+
 export class MemoryLogs {
   readonly partitions: Stored[][] = [[], []]
   /** A batch that another producer appends before each request. */
   foreignBatch: Uint8Array | undefined
-  readonly #commits = new Map<string, bigint>()
+  readonly #commits = new Map<string, object>()
   #producerId = 0n
 
   constructor(private readonly traits: Traits) {}
@@ -82,19 +90,25 @@ export class MemoryLogs {
         return traits.has('coordinator-port') ? { ...NODE, port: 9093 } : NODE
       case 'OffsetCommit':
         return {
-          topics: eachPartition((_, { partitionIndex, committedOffset }) => {
+          topics: eachPartition((_, { partitionIndex, committedOffset, committedMetadata }) => {
             if (!traits.has('forgets-commit'))
-              this.#commits.set(JSON.stringify([body.groupId, partitionIndex]), committedOffset as bigint)
-            return { partitionIndex }
+              this.#commits.set(JSON.stringify([body.groupId, partitionIndex]), {
+                committedOffset,
+                metadata: committedMetadata,
+              })
+            return { partitionIndex, errorCode: traits.has('members-only') ? 25 : 0 }
           }),
         }
-      default:
+      default: {
+        const all = traits.has('null-is-no-offsets') ? [] : [{ name: 'orders', partitionIndexes: [0] }]
         return {
-          topics: each(body.topics, 'partitionIndexes', 'partitions', (_, partitionIndex) => ({
+          topics: each(body.topics ?? all, 'partitionIndexes', 'partitions', (_, partitionIndex) => ({
             partitionIndex,
-            committedOffset: this.#commits.get(JSON.stringify([body.groupId, partitionIndex])) ?? -1n,
+            committedOffset: -1n,
+            ...this.#commits.get(JSON.stringify([body.groupId, partitionIndex])),
           })),
         }
+      }
     }
   }
 
@@ -127,7 +141,9 @@ export class MemoryLogs {
         ...(traits.has('other-leader') ? [{ ...NODE, nodeId: 2, port: 9094 }] : []),
       ],
       controllerId: traits.has('no-coordinator') ? 2 : 1,
-      topics: list(topics ?? all).map(({ name }) => this.#describe(name)),
+      topics: list(traits.has('empty-is-all') && list(topics ?? []).length === 0 ? all : (topics ?? all)).map(
+        ({ name }) => this.#describe(name),
+      ),
     }
   }
 
@@ -146,6 +162,7 @@ export class MemoryLogs {
     const earlier = traits.has('stores-retry')
       ? undefined
       : log.find((one) => one.bytes.subarray(8).equals(bytes.subarray(8)))
+    if (!earlier && !traits.has('stores-retry') && hasGap(log, bytes)) return refuse(45)
     return { index, baseOffset: BigInt(earlier?.base ?? this.append(log, bytes)) }
   }
 
@@ -160,8 +177,10 @@ export class MemoryLogs {
     })
     if (!log) return refuse(3)
     if (traits.has('denies-read')) return refuse(29)
+    if (traits.has('fetch-fails')) return refuse(-1)
     const end = log.at(-1)?.end ?? 0
-    if (offset > end ? !traits.has('any-offset') : offset === end && traits.has('end-is-out')) return refuse(1)
+    if (offset > end ? !traits.has('any-offset') : offset === end && traits.has('end-is-out'))
+      return refuse(traits.has('range-is-unknown') ? -1 : 1)
     if (offset === 0 && end > 0 && traits.has('start-is-out')) return refuse(1)
     const from = traits.has('previous-batch') ? offset - 1 : offset
     const isWanted = (batch: Stored): boolean =>
@@ -191,7 +210,13 @@ export class MemoryLogs {
         offset: BigInt(time === (traits.has('swaps-ends') ? -1 : -2) ? 0 : (log.at(-1)?.end ?? 0)),
       }
     const findIn = ({ bytes }: Stored) => recordsOf(bytes).find((record) => Number(record.timestamp) >= time)
-    const batch = log.find(findIn)!
-    return { partitionIndex, offset: BigInt(traits.has('batch-time') ? batch.base : findIn(batch)!.offset) }
+    const batch = log.find(findIn)
+    if (!batch) return { partitionIndex }
+    const found = findIn(batch)!
+    return {
+      partitionIndex,
+      timestamp: BigInt(found.timestamp!),
+      offset: BigInt(traits.has('batch-time') ? batch.base : found.offset),
+    }
   }
 }

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { processIo } from '../../cli/process/io.ts'
 import { runWith } from '../../cli/testing/fake-io.ts'
 import { requestOf } from '../../cli/testing/scripted-broker.ts'
@@ -37,7 +37,8 @@ async function check(args: string[], env = {}) {
   expect(outcome.out, outcome.notes).toContain(' 0 failed, 0 warnings')
   return outcome
 }
-const write = (topic: string, address = kafka.addresses[0]!) => check([address, '--topic', topic, '--allow-writes'])
+const write = (topic: string, address = kafka.addresses[0]!, more: string[] = []) =>
+  check([address, '--topic', topic, '--allow-writes', ...more])
 
 /** Node 1 leads both partitions. */
 async function createTopic(name: string, configs: Record<string, string> = {}) {
@@ -50,7 +51,7 @@ async function createTopic(name: string, configs: Record<string, string> = {}) {
       async () =>
         expect(
           (
-            await runWith(['check', address, '--topic', name, '--skip', 'list-offsets,versions,split'], '', {
+            await runWith(['check', address, '--topic', name, '--only', 'topic'], '', {
               stopped: () => new Promise(() => undefined),
             })
           ).out,
@@ -72,7 +73,8 @@ beforeAll(async () => {
       'listener.name.sasl_ssl.plain.sasl.jaas.config': `org.apache.kafka.common.security.plain.PlainLoginModule required user_app="${PASSWORD}" user_guest="${PASSWORD}";`,
       'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
       'super.users': 'User:ANONYMOUS;User:app',
-      'num.partitions': 6,
+      'offsets.topic.num.partitions': 6,
+      'transaction.state.log.num.partitions': 6,
       // On a busy machine, a broker must not be fenced and lose its partitions.
       'broker.session.timeout.ms': TIMEOUT_MS,
     },
@@ -91,8 +93,8 @@ it('passes on a new topic, on each broker in turn, and read-only', { timeout: TI
   for (const address of kafka.addresses) outcomes.push(await write('new', address))
   outcomes.push(await check([kafka.addresses[0]!, '--topic', 'new']))
   expect(outcomes.map(({ status }) => status)).toEqual([0, 0, 0, 0])
-  // The offsets topic has one partition, so one broker coordinates every group.
-  expect(outcomes.filter(({ out }) => out.includes(' 0 skipped'))).toHaveLength(1)
+  // Each broker finds groups and transactional ids that it coordinates.
+  expect(outcomes.slice(0, 3).map(({ out }) => out)).toEqual(Array(3).fill(expect.stringContaining(' 0 skipped')))
 })
 
 it('passes with TLS and SASL, and saves no password', { timeout: TIMEOUT_MS }, async () => {
@@ -113,6 +115,20 @@ it.each([
 ])('names the setting of the topic %s', { timeout: TIMEOUT_MS }, async (topic, configs, words) => {
   await createTopic(topic, configs)
   expect(await write(topic)).toMatchObject({ status: 0, out: expect.stringContaining(words) as string })
+})
+
+it('waits for a quota', { timeout: TIMEOUT_MS }, async () => {
+  const entity = [{ entityType: 'client-id', entityName: 'wirescope' }]
+  const setQuota = (remove: boolean) => {
+    const entries = [{ entity, ops: [{ key: 'consumer_byte_rate', value: 51_200, remove }] }]
+    return sendFrame(kafka.addresses[0]!, requestOf('AlterClientQuotas', 1, { entries }), 'AlterClientQuotas')
+  }
+  await setQuota(false)
+  onTestFinished(async () => {
+    await setQuota(true)
+  })
+  for (let run = 0; run < 2; run++)
+    expect((await write('plain', undefined, ['--only', 'versions,large'])).status).toBe(0)
 })
 
 it('names another writer', { timeout: TIMEOUT_MS }, async () => {

@@ -12,7 +12,7 @@ import { acceptInput } from '../../features/paste/accept-input.ts'
 import type { Visit } from '../../routing/router.ts'
 import { keepFileWarnings } from '../../features/conversation/file-warnings.ts'
 import { rememberFiles } from '../../features/conversation/stored-files.ts'
-import { CapturePage, namesCapture } from './lazy-parts.ts'
+import { CapturePage, CheckPage, namesCapture } from './lazy-parts.ts'
 import { PastePage } from './paste/paste-page.tsx'
 import { fetchFiles } from './served-files.ts'
 import '../../features/paste/paste-box.css'
@@ -59,6 +59,8 @@ async function openServedFiles(visit: Visit, signal: AbortSignal): Promise<Serve
 export default function ConversationPage(props: { readonly visit: Visit }) {
   const [isCapture] = useState(namesCapture)
   const [isServed] = useState(() => /[?&]serve\b/.test(currentUrl().search))
+  const [isCheck] = useState(() => /[?&]serve=check\b/.test(currentUrl().search))
+  if (isCheck) return <CheckPage />
   if (isServed) return <ServedPage {...props} />
   return isCapture ? <CapturePage {...props} /> : <PastePage {...props} />
 }

@@ -11,6 +11,8 @@ export const CapturePage = lazyPart(
   asPage,
 )
 
+export const CheckPage = lazyPart(async () => (await import('./check/check-page.tsx')).CheckPage, 'The results', asPage)
+
 export const PastedConversation = lazyPart(
   async () => (await import('./paste/pasted-conversation.tsx')).PastedConversation,
   'The conversation',

@@ -3,7 +3,7 @@ import { concat } from '../../bytes/byte-arrays.ts'
 import { int32At, uint16At } from '../../bytes/numbers.ts'
 import { formatDuration } from '../../bytes/quantities.ts'
 import { latin1Decode } from '../../bytes/utf8.ts'
-import { Fault, Halt } from './outcomes.ts'
+import { Fault, Halt, toGuess } from './outcomes.ts'
 import type { SentRequest } from './requests.ts'
 import {
   findIdFault,
@@ -48,10 +48,11 @@ export class Channel {
   private constructor(
     private readonly host: CheckHost,
     private readonly timeoutMs: number,
+    private readonly onSend: (request: SentRequest) => void,
   ) {}
 
-  static async open(host: CheckHost, timeoutMs: number): Promise<Channel> {
-    const channel = new Channel(host, timeoutMs)
+  static async open(host: CheckHost, timeoutMs: number, onSend: (request: SentRequest) => void): Promise<Channel> {
+    const channel = new Channel(host, timeoutMs, onSend)
     const link = await host.connect({
       onBytes: (chunk) => channel.#receive(chunk),
       onClose: (refusal) => {
@@ -67,10 +68,15 @@ export class Channel {
 
   send(requests: readonly SentRequest[], cuts?: readonly number[]): Promise<void> {
     this.#sent.push(...requests)
+    for (const request of requests) this.onSend(request)
     return this.#link!.send(
       requests.map(({ bytes }) => bytes),
       cuts,
     )
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed
   }
 
   close(): void {
@@ -80,7 +86,7 @@ export class Channel {
   }
 
   /**
-   * The next frame, if it has a right size and the correlation id of this request. `ifSilent` is the cause if nothing comes.
+   * The next frame, if it has a right size and the correlation id of this request. `ifSilent` is the likely cause if nothing comes.
    * It lingers for `lingerMs`, since a size that is too small shows only by what follows.
    */
   async readFrame(request: SentRequest, ifSilent?: string, lingerMs = 0): Promise<Uint8Array> {
@@ -99,8 +105,7 @@ export class Channel {
     const isOwn = this.#hasKnownId()
     const fault =
       (isOwn ? undefined : findStranger(bytes)) ?? findSizeFault(bytes, request, this.#sent.at(-1) === request)
-    if (fault)
-      throw fault instanceof Fault ? fault.with({ exchange: { request: request.bytes, response: bytes } }) : fault
+    if (fault) throw fault instanceof Fault ? fault.with({ exchange: { request, response: bytes } }) : fault
     const response = bytes.subarray(0, SIZE_BYTES + int32At(bytes, 0))
     this.#chunks = []
     this.#length = 0
@@ -108,7 +113,7 @@ export class Channel {
     const wrongId = findIdFault(response, request, this.#sent)
     // The bytes decode only beside the request that they respond to.
     const answered = this.#sent.find(({ id }) => id === int32At(response, SIZE_BYTES)) ?? request
-    if (wrongId) throw wrongId.with({ exchange: { request: answered.bytes, response } })
+    if (wrongId) throw wrongId.with({ exchange: { request: answered, response } })
     return response
   }
 
@@ -141,8 +146,9 @@ export class Channel {
     this.#wake?.()
   }
 
-  #describeSilence({ name, bytes, waitMs }: SentRequest, cause: string | undefined): Fault {
-    const details = { cause, exchange: { request: bytes } }
+  #describeSilence(request: SentRequest, guess: string | undefined): Fault {
+    const { name, waitMs } = request
+    const details = { cause: guess && toGuess(guess), exchange: { request } }
     return this.#isClosed
       ? new Fault(`The connection was closed without a response to ${name}.`, { ...details, silence: 'closed' })
       : new Fault(`No response to ${name} in ${formatDuration((this.timeoutMs + waitMs) * 1000)}.`, {

@@ -3,7 +3,8 @@ import { checkBroker } from './check-broker.ts'
 import { BROKER_CHECKS } from './table/checks.ts'
 import type { CheckOptions, CheckReport } from './types.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
-import { encodeRecords, loadCodecs } from '../../index.ts'
+import { encodeFrame, encodeRecords, loadCodecs } from '../../index.ts'
+import { PLANTED_MISTAKES } from '../../testdata/broker-mistakes.ts'
 import { MemoryBroker } from '../../testdata/memory-broker.ts'
 
 beforeAll(loadCodecs)
@@ -11,9 +12,9 @@ beforeAll(loadCodecs)
 type Tamper = ConstructorParameters<typeof MemoryBroker>[2]
 let runs = 0
 
-const brokerWith = (trait?: string | Tamper) =>
+const brokerWith = (trait?: string | Tamper, ...more: string[]) =>
   new MemoryBroker(
-    new Set(typeof trait === 'string' ? [trait] : []),
+    new Set(typeof trait === 'string' ? [trait, ...more] : more),
     true,
     typeof trait === 'function' ? trait : undefined,
   )
@@ -26,6 +27,8 @@ function check(broker: MemoryBroker, options: Partial<CheckOptions> = {}) {
     allowsWrites: true,
     timeoutMs: 10_000,
     skipped: [],
+    only: [],
+    allowed: [],
     ...options,
   }
   broker.allowsWrites = all.allowsWrites
@@ -33,7 +36,8 @@ function check(broker: MemoryBroker, options: Partial<CheckOptions> = {}) {
 }
 
 const deviations = ({ results }: CheckReport) =>
-  results.filter((one) => one.status === 'failed' || one.status === 'warning')
+  results.flatMap((one) => ('deviations' in one ? { ...one.deviations[0]!, ...one } : []))
+const headings = (report: CheckReport) => deviations(report).map(({ id, status }) => `${id} ${status}`)
 const skips = ({ results }: CheckReport) =>
   Object.fromEntries(results.flatMap((one) => (one.status === 'skipped' ? [[one.id, one.reason]] : [])))
 const SECRET = 'card-4111-of-another-team'
@@ -56,11 +60,19 @@ function withSize(bytes: Buffer, excess = 0) {
 }
 const withoutTail = (bytes: Buffer, count: number) => withSize(bytes.subarray(0, -count))
 
+const withSurplus = (bytes: Buffer) => withSize(Buffer.concat([bytes, Buffer.alloc(1)]))
+function refuseFlexibly(bytes: Buffer, version: number) {
+  const body = { errorCode: 35, apiKeys: [{ apiKey: 18, minVersion: 0, maxVersion: 4 }] }
+  const header = { correlationId: bytes.readInt32BE(4) }
+  return version > 4 ? Buffer.from(encodeFrame({ side: 'response', apiKey: 18, version: 4, header, body })) : bytes
+}
+
 /** Where fields start in Fetch v4 and Produce v3, for the topic "orders". */
 const FETCH = { topicCount: 0x0c, partitionCount: 0x18, recordsLength: 0x36, baseOffset: 0x3a }
 const PRODUCE_BASE_OFFSET = 0x1e
 const reversed = (bytes: Buffer, at: number) => (bytes.subarray(at, at + 8).reverse(), bytes)
-const swapped = (bytes: Buffer, at: number) => (bytes.copy(bytes, at, at + 4, at + 8), bytes.fill(0, at + 4, at + 8))
+const swapped = (bytes: Buffer, at: number) =>
+  bytes.length > at ? (bytes.copy(bytes, at, at + 4, at + 8), bytes.fill(0, at + 4, at + 8)) : bytes
 const zeroed = (at: number) => inApi('Fetch', (bytes) => bytes.fill(0, at, at + 4))
 
 /** The check that tells it, its status, the mistake, and words of its report. */
@@ -100,7 +112,22 @@ const MISTAKES: [string, 'failed' | 'warning', string | Tamper, string][] = [
   ['partitions', 'failed', 'lists-first-log', 'end of partition 0'],
   ['mid-batch', 'failed', 'from-base', 'contains the fetch offset'],
   ['list-offsets', 'failed', 'swaps-ends', 'swapped'],
-  ['list-offsets', 'failed', 'crashes', 'closed without a response to ListOffsets'],
+  ['empty-log', 'failed', 'crashes', 'closed without a response to ListOffsets'],
+  ['versions', 'failed', 'crashes-on-v2', 'The broker has stopped'],
+  ['no-topics', 'warning', 'empty-is-all', 'an empty array asks for no topics'],
+  ['commit', 'failed', 'members-only', 'from outside a group'],
+  ['offset-fetch', 'failed', 'null-is-no-offsets', 'a null array of topics'],
+  ['large', 'failed', 'small-response', 'closed without a response to Fetch'],
+  ['out-of-range', 'failed', 'range-is-unknown', 'never resets'],
+  ['clients', 'failed', 'lacks-InitProducerId', 'enable.idempotence'],
+  ['read-only-apis', 'failed', 'promises-log-dirs', 'DescribeLogDirs v1, v2'],
+  ['trailing-bytes', 'failed', inApi('Metadata', withSurplus), 'extra byte'],
+  [
+    'unsupported-version',
+    'failed',
+    inApi('ApiVersions', refuseFlexibly),
+    'Write this response as v0. The Java client 4.4',
+  ],
   ['log-end', 'failed', 'end-is-out', 'is in range'],
   ['out-of-range', 'failed', 'any-offset', 'never resets'],
   ['null-key', 'failed', 'null-key-fails', 'UNKNOWN_SERVER_ERROR'],
@@ -135,11 +162,13 @@ describe('one mistake gives one report', () => {
   it.each(MISTAKES)('%s: %s (%#)', async (id, status, mistake, words) => {
     const found = deviations(await check(brokerWith(mistake)))
     expect(found.map((one) => `${one.id} ${one.status}`)).toEqual([`${id} ${status}`])
-    expect(JSON.stringify({ ...found[0], exchange: undefined })).toContain(words)
+    expect(JSON.stringify(found[0], (key, value: unknown) => (key === 'exchange' ? undefined : value))).toContain(words)
   })
 
-  it('there is a mistake for each check', () =>
-    expect(new Set(MISTAKES.map(([id]) => id))).toEqual(new Set(BROKER_CHECKS.map(({ id }) => id))))
+  it('there is a mistake for each check, here or in front of Kafka', () =>
+    expect(new Set([...MISTAKES.map(([id]) => id), ...PLANTED_MISTAKES.map(({ id }) => id)])).toEqual(
+      new Set(BROKER_CHECKS.map(({ id }) => id)),
+    ))
 
   it('what depends on a failure is skipped with that reason', async () =>
     expect(skips(await check(brokerWith('counts-batches')))).toMatchObject({
@@ -148,13 +177,88 @@ describe('one mistake gives one report', () => {
     }))
 })
 
+describe('one fault hides no other', () => {
+  it('goes on after a byte that follows the last field', async () =>
+    expect(headings(await check(brokerWith(inApi('Metadata', withSurplus), 'any-crc')))).toEqual([
+      'trailing-bytes failed',
+      'corrupt warning',
+    ]))
+
+  it('goes on after a wrong value that no later check needs', async () =>
+    expect(headings(await check(brokerWith('null-is-none', 'low-watermark', 'null-client-id', 'from-base')))).toEqual(
+      ['metadata', 'client-id', 'fetch', 'mid-batch'].map((id) => `${id} failed`),
+    ))
+
+  it('sends a Fetch to a broker without ListOffsets', async () =>
+    expect(headings(await check(brokerWith('lacks-ListOffsets', 'fetch-fails'), { allowsWrites: false }))).toEqual([
+      'log-end failed',
+      'clients failed',
+    ]))
+
+  it('runs what depends on an allowed failure', async () => {
+    const report = await check(brokerWith('forgets-commit', 'null-is-no-offsets'), { allowed: ['commit'] })
+    expect(deviations(report).map(({ id, isAllowed }) => [id, isAllowed])).toEqual([
+      ['commit', true],
+      ['commit-values', false],
+      ['offset-fetch', false],
+    ])
+  })
+
+  it.each(MISTAKES.filter(([, status], i) => status === 'failed' && i % 3 === 0))(
+    'comes to an end if all failures are allowed: %s (%#)',
+    async (id, _, mistake) => {
+      const report = await check(brokerWith(mistake), { allowed: BROKER_CHECKS.map((one) => one.id) })
+      expect(deviations(report)).toContainEqual(expect.objectContaining({ id, status: 'failed', isAllowed: true }))
+    },
+  )
+
+  it('runs only a named check, with what it needs', async () => {
+    const { results, shortfall } = await check(brokerWith(), { only: ['mid-batch'] })
+    const ran = results.filter(({ status }) => status === 'passed').map(({ id }) => id)
+    expect([ran.join(' '), shortfall]).toEqual([
+      'frame api-versions topic produce offsets fetch mid-batch trailing-bytes consistency',
+      undefined,
+    ])
+  })
+
+  it('does not succeed if the named check cannot run', async () =>
+    expect((await check(brokerWith(), { only: ['group-join'] })).shortfall).toContain('JoinGroup is not advertised'))
+})
+
+it('names each advertised API and version that it has not sent', async () => {
+  const { unchecked } = await check(brokerWith('promises-more'), { allowsWrites: false })
+  expect(unchecked.map(({ api }) => api).join(' ')).toBe(
+    'Produce InitProducerId FindCoordinator OffsetCommit OffsetFetch DeleteTopics DescribeGroups',
+  )
+  expect((await check(brokerWith('promises-more'), { skipped: ['read-only-apis'] })).unchecked[0]).toEqual({
+    api: 'Produce',
+    minVersion: 0,
+    maxVersion: 2,
+    isWhole: false,
+  })
+})
+
+it('needs ApiVersions v3 or older for kcat', async () =>
+  expect(deviations(await check(brokerWith('only-new-hello')))).toMatchObject([
+    { id: 'clients', actual: 'ApiVersions does not list ApiVersions v3 or older.' },
+  ]))
+
+const NEEDS_NEWER_API = /is not advertised|it needs Fetch v7|advertised with topic ids|no leader epoch/
+
 describe('a sound broker', () => {
+  it('is not blamed for a quota', async () => {
+    const report = await check(brokerWith('quota'))
+    expect([deviations(report), report.shortfall, skips(report).large]).toEqual([[], undefined, undefined])
+  })
+
   it.each([0, 1, 3, 500])('passes twice in a row, on a topic with %i batches', async (count) => {
     const broker = brokerWith()
     const batch = await foreignBatch(2, { baseTimestamp: 1_900_000_000_000n })
     for (let i = 0; i < count; i++) broker.logs.append(broker.logs.partitions[0]!, batch)
-    for (const report of [await check(broker), await check(broker)]) {
-      expect(report.results.filter(({ status }) => status !== 'passed')).toEqual([])
+    for (const [i, report] of [await check(broker), await check(broker)].entries()) {
+      expect(deviations(report)).toEqual([])
+      const reasons = Object.values(skips(report)).filter((reason) => !NEEDS_NEWER_API.test(reason))
+      expect(reasons).toEqual(count + i > 0 ? ['the log has records'] : [])
       expect(report.shortfall).toBeUndefined()
     }
   })
@@ -248,6 +352,8 @@ describe('safety', () => {
     expect(report.owner).not.toBe('own')
   }
 
+  /** The first Fetch then comes after the writes. */
+  const AFTER_WRITES = { skipped: ['empty-log'] }
   const LEAKS: [string, string | Tamper][] = [
     ['ignores the offset', 'ignores-offset'],
     ['writes a wrong size', inApi('Fetch', (bytes) => withSize(bytes, 4))],
@@ -264,7 +370,7 @@ describe('safety', () => {
     const broker = brokerWith(mistake)
     const batch = await foreignBatch()
     Object.defineProperty(broker.logs, 'foreignBatch', { get: () => (broker.asked.has('Fetch') ? batch : undefined) })
-    const report = await check(broker)
+    const report = await check(broker, AFTER_WRITES)
     expect(deviations(report).map(({ id }) => id)).toContain('fetch')
     expectPrivate(report)
   })
@@ -285,7 +391,7 @@ describe('safety', () => {
   it('a cancelled run keeps what is known', async () => {
     const broker = brokerWith()
     Object.assign(broker.host, { isCancelled: () => broker.asked.has('Fetch') })
-    const report = await check(broker)
+    const report = await check(broker, AFTER_WRITES)
     expect(report.results.find(({ id }) => id === 'offsets')!.status).toBe('passed')
     expect([skips(report).corrupt, report.shortfall]).toEqual(['interrupted', 'The check was interrupted.'])
   })

@@ -1,35 +1,55 @@
-/** Runs the table against a broker, so that one mistake gives one failure. */
+/** Runs the table against a broker, so that one mistake gives one failure, and hides no other. */
 import { quotedText } from '../../bytes/visible-text.ts'
-import { Field } from '../../rules/field.ts'
 import { INTERRUPTED } from './channel.ts'
+import { Coordinators } from './coordinators.ts'
+import { describeFault, describeVersions, listUnchecked } from './describe-fault.ts'
 import { KnownLog } from './known-log.ts'
 import { Fault, Halt, Skip } from './outcomes.ts'
-import { Session } from './session.ts'
-import type { Check, Probe } from './table/check.ts'
+import { createNotes, Session } from './session.ts'
+import type { Check, Collector, Probe } from './table/check.ts'
 import { BROKER_CHECKS } from './table/checks.ts'
 import { OTHER_PRODUCER, TopicClient } from './topic-client.ts'
-import type { CheckHost, CheckOptions, CheckReport, CheckResult, Deviation, Place } from './types.ts'
+import type { CheckHost, CheckOptions, CheckReport, CheckResult } from './types.ts'
 
-const BY_USER = '--skip'
+const [BY_SKIP, BY_ONLY] = ['--skip', '--only']
 const STOPPED = 'the broker has stopped'
+/** The time for a broker that has crashed to close its port. */
+const EXIT_MS = 100
 
-/** The group whose offsets a run commits. */
-export const groupOfRun = (runId: string): string => `wirescope-check-${runId}`
+const CHECKS = BROKER_CHECKS.filter((row) => 'run' in row)
 
-function placeOf(at: Field | Place | undefined): Place | undefined {
-  if (!(at instanceof Field)) return at && { path: at.path, start: at.start, end: at.end }
-  const { layout, row } = at
-  return row < 0 ? undefined : { path: layout.path(row), start: layout.start(row), end: layout.end(row) }
+interface Attempt {
+  /** In the order in which they were met. */
+  readonly faults: readonly Fault[]
+  /** What ended the check early. */
+  readonly end?: Fault | Skip | undefined
 }
+
+/** These checks, and all that they need. */
+function listNeeded(ids: readonly string[]): Set<string> {
+  const needed = new Set(ids)
+  for (const id of needed) {
+    const { after = [], uses = [] } = CHECKS.find((check) => check.id === id) ?? {}
+    for (const other of [...after, ...uses]) needed.add(other)
+  }
+  return needed
+}
+
+const isHarmful = ({ details }: Fault): boolean => details.isMild !== true
 
 class CheckRun {
   readonly #probe: Probe
-  readonly #passed = new Map<string, Check>()
-  /** For each check that has not passed, why those after it are skipped. */
-  readonly #reasons = new Map<string, string>()
+  readonly #usable = new Map<string, Check>()
+  readonly #passed = new Set<string>()
+  readonly #faults = new Map<string, readonly Fault[]>()
   /** The check that has reported a mistake, by the mistake's key. */
   readonly #reported = new Map<string, string>()
-  readonly #results: CheckResult[] = []
+  /** For the collectors, by key. */
+  readonly #collected = { surplus: new Map<string, Fault>(), objections: new Map<string, Fault>() }
+  readonly #results = new Map<string, CheckResult>()
+  /** For each check that is not usable, why those after it are skipped. */
+  readonly #reasons = new Map<string, string>()
+  readonly #selected: ReadonlySet<string> | undefined
   #halt: string | undefined
   #hasAskedForLogin = false
 
@@ -39,42 +59,67 @@ class CheckRun {
   ) {
     const log = new KnownLog(options.runId)
     const session = new Session(options, host, log)
+    const topic = new TopicClient(session, log, (id) => this.#usable.has(id) && !this.#reasons.has(id))
+    const needsAll = options.only.length === 0 || options.only.some((id) => !CHECKS.some((check) => check.id === id))
+    this.#selected = needsAll ? undefined : listNeeded(options.only)
     this.#probe = {
       session,
-      topic: new TopicClient(session, log),
+      topic,
+      coordinators: new Coordinators(session, topic),
+      usable: this.#usable,
       passed: this.#passed,
-      missingTopic: `wirescope-missing-${options.runId}`,
-      group: groupOfRun(options.runId),
+      faults: this.#faults,
+      madeUpName: `wirescope-missing-${options.runId}`,
       repeat: async (check, version) => {
-        const outcome = await this.#attempt(check, version)
-        if (outcome instanceof Halt) throw outcome
-        return outcome instanceof Fault && outcome.details.isMild !== true ? outcome : undefined
+        const { faults, end } = await this.#attempt(check, version)
+        if (end instanceof Halt) throw end
+        const fresh = faults.filter((fault) => this.#findReporter(fault) === undefined)
+        return fresh.find(isHarmful) ?? fresh[0]
       },
     }
   }
 
   async run(): Promise<CheckReport> {
-    for (const [index, check] of BROKER_CHECKS.entries()) {
-      if (this.#halt === undefined) this.host.onStart?.(check.id, index, BROKER_CHECKS.length)
-      const result = await this.#judge(check)
-      this.#results.push(result)
-      if (result.status === 'skipped') this.#reasons.set(check.id, result.reason)
-      if (result.status === 'failed') this.#reasons.set(check.id, `${check.id} failed`)
+    const { session } = this.#probe
+    try {
+      for (const [index, check] of CHECKS.entries()) {
+        if (this.#halt === undefined) this.host.onStart?.(check.id, index, CHECKS.length)
+        if (check.keepsMember !== true) await this.#tidy()
+        const result = await this.#judge(check)
+        this.#results.set(check.id, result)
+        if (result.status === 'skipped') this.#reasons.set(check.id, result.reason)
+      }
+    } finally {
+      await this.#tidy()
     }
-    return { results: this.#results, shortfall: this.#findShortfall(), owner: this.#probe.session.owner }
+    const results = BROKER_CHECKS.map((row) => ('run' in row ? this.#conclude(row) : this.#collect(row)))
+    return { results, unchecked: listUnchecked(session), shortfall: this.#findShortfall(results), owner: session.owner }
   }
 
-  #findObstacle({ id, needs, after = [], afterWrites = after, unless = [] }: Check): string | undefined {
+  #tidy(): Promise<void> {
+    this.#probe.member = undefined
+    return this.#probe.session.tidy()
+  }
+
+  /** Whether the check has ended early at a fault that the user does not accept. */
+  #isBlocker(id: string): boolean {
+    return !this.#usable.has(id) && this.#reasons.get(id)?.endsWith(' failed') === true
+  }
+
+  #findObstacle({ id, needs, after = [], unless = [] }: Check): string | undefined {
     const { skipped, topic, allowsWrites } = this.options
-    if (skipped.includes(id)) return BY_USER
+    if (skipped.includes(id)) return BY_SKIP
+    if (this.#selected?.has(id) === false) return BY_ONLY
     if (this.host.isCancelled()) this.#halt ??= INTERRUPTED
     if (this.#halt !== undefined) return this.#halt
     if (needs === 'topic' && topic === undefined) return 'needs --topic'
     if (needs === 'writes' && !allowsWrites) return `needs ${topic === undefined ? '--topic and ' : ''}--allow-writes`
-    const blocking =
-      (allowsWrites ? afterWrites : after).find((other) => !this.#passed.has(other)) ??
-      unless.find((other) => this.#reasons.get(other)?.endsWith(' failed') === true)
+    const blocking = after.find((other) => !this.#usable.has(other)) ?? unless.find((other) => this.#isBlocker(other))
     return blocking && this.#reasons.get(blocking)
+  }
+
+  #findReporter({ details: { key } }: Fault): string | undefined {
+    return key === undefined ? undefined : this.#reported.get(key)
   }
 
   async #judge(check: Check): Promise<CheckResult> {
@@ -82,97 +127,138 @@ class CheckRun {
     const skipped = (reason: string): CheckResult => ({ id, expected, status: 'skipped', reason })
     const obstacle = this.#findObstacle(check)
     if (obstacle !== undefined) return skipped(obstacle)
-    const { topic } = this.#probe
-    const { otherProducerCount } = topic
-    const outcome = await this.#excuse(await this.#attempt(check))
-    if (outcome instanceof Halt) this.#halt = outcome.message
-    if (outcome instanceof Skip) return skipped(outcome.message)
-    const isMild = check.isMild === true || outcome?.details.isMild === true
-    if (!outcome || isMild) this.#passed.set(id, check)
-    if (!outcome)
-      return topic.otherProducerCount > otherProducerCount
-        ? skipped(OTHER_PRODUCER)
-        : { id, expected, status: 'passed' }
-    const { key, silence } = outcome.details
-    if (silence === 'unreachable') this.#halt = id === 'frame' ? 'frame failed' : STOPPED
-    const reporter = key === undefined ? undefined : this.#reported.get(key)
-    if (reporter !== undefined) return skipped(`${reporter} failed`)
-    if (key !== undefined) this.#reported.set(key, id)
-    return { id, expected, ...this.#describe(outcome, isMild) }
+    const { topic, session } = this.#probe
+    const [otherProducerCount, sentCount] = [topic.otherProducerCount, session.sent.length]
+    const { faults, end } = await this.#explainSilence(check, await this.#attempt(check))
+    const sent = describeVersions(session.sent.slice(sentCount)) || 'nothing'
+    if (end instanceof Halt) this.#halt ??= end.message
+    if (end) await this.#tidy()
+    const fresh = faults.filter((fault) => {
+      const isFresh = this.#findReporter(fault) === undefined
+      if (isFresh && !check.yieldsTo && fault.details.key !== undefined) this.#reported.set(fault.details.key, id)
+      return isFresh
+    })
+    const isFatal = end instanceof Fault && isHarmful(end)
+    if (!isFatal && !(end instanceof Skip)) this.#usable.set(id, check)
+    if (isFatal && fresh.length > 0 && this.options.allowed.includes(id)) this.#usable.set(id, check)
+    if (fresh.length > 0) {
+      if (end) this.#reasons.set(id, end instanceof Skip ? end.message : `${id} failed`)
+      this.#faults.set(id, fresh)
+      return this.#describe(check, fresh)
+    }
+    if (end) return skipped(end instanceof Skip ? end.message : `${this.#findReporter(end)!} failed`)
+    if (faults.length === 0) this.#passed.add(id)
+    return topic.otherProducerCount > otherProducerCount
+      ? skipped(OTHER_PRODUCER)
+      : { id, expected, status: 'passed', sent }
   }
 
-  /** Each broken rule is reported once, and only if the check itself finds nothing. */
-  async #attempt(check: Check, version?: number): Promise<Fault | Skip | undefined> {
+  async #attempt(check: Check, version?: number): Promise<Attempt> {
     const { session, topic } = this.#probe
-    const known = topic.log.acknowledged.length
-    session.objections = []
-    session.lastExchange = undefined
-    const findObjection = (): Fault | undefined => {
-      const unreported = session.objections.filter(({ details }) => !this.#reported.has(details.key!))
-      return unreported.find(({ details }) => details.isMild !== true) ?? unreported[0]
-    }
+    const [known, outer] = [topic.log.acknowledged.length, session.notes]
+    const notes = (session.notes = createNotes())
+    let end: Fault | Skip | undefined
     try {
       await check.run(this.#probe, version)
-      return findObjection()
     } catch (error) {
-      if (error instanceof Skip) return error
-      if (!(error instanceof Fault)) throw error
+      if (!(error instanceof Fault || error instanceof Skip)) throw error
+      end = error instanceof Fault ? session.locate(error) : error
       // Later checks must not stumble over what this one has left.
       topic.log.forget(topic.log.acknowledged.slice(known))
-      const { at, exchange = (at instanceof Field && session.exchangeOf(at)) || session.lastExchange } = error.details
-      const objection = findObjection()
-      const isOutweighed = error.details.isMild === true && objection && objection.details.isMild !== true
-      if (isOutweighed) return objection
-      // The rules that the same responses break are most likely the same mistake.
-      if (version === undefined)
-        for (const { details } of session.objections)
-          this.#reported.set(details.key!, this.#reported.get(details.key!) ?? check.id)
-      return error.with({ exchange, key: session.objections.includes(error) ? undefined : error.details.key })
     } finally {
-      session.objections = []
+      session.notes = outer
       session.closeAll()
     }
+    const isNew = ({ details: { key } }: Fault): boolean => !this.#collected.surplus.has(key!)
+    // Bytes that are left over can mean that the values before them were misread.
+    const toCause = (fault: Fault): Fault =>
+      notes.surplus.find((one) => one.details.exchange === fault.details.exchange && isNew(one)) ?? fault
+    const soften = (fault: Fault): Fault => (check.isMild === true ? fault.with({ isMild: true }) : fault)
+    if (end instanceof Fault) end = soften(toCause(end))
+    const faults = [...notes.own.map((fault) => soften(toCause(fault))), ...(end instanceof Fault ? [end] : [])]
+    for (const surplus of notes.surplus) if (isNew(surplus)) this.#collected.surplus.set(surplus.details.key!, surplus)
+    for (const objection of notes.objections) {
+      const { key, exchange } = objection.details
+      const isCovered = (fault: Fault): boolean =>
+        fault.details.exchange === exchange && (isHarmful(fault) || !isHarmful(objection))
+      // A rule that the same response breaks is most likely the same mistake.
+      const cover = faults.find(isCovered)
+      if (cover && check.yieldsTo) continue
+      if (cover && cover.details.key !== key && !this.#collected.objections.has(key!))
+        this.#reported.set(key!, this.#reported.get(key!) ?? check.id)
+      else if (!cover && isHarmful(objection) && exchange?.request.api === check.api) faults.push(objection)
+      else if (!this.#collected.objections.has(key!)) this.#collected.objections.set(key!, objection)
+    }
+    return { faults, end }
   }
 
-  /** A closed connection can be a missing login, and a refused one the end of an earlier failure. */
-  async #excuse(outcome: Fault | Skip | undefined): Promise<Fault | Skip | undefined> {
-    if (!(outcome instanceof Fault)) return outcome
-    const { silence } = outcome.details
-    if (silence === 'unreachable' && this.#results.length > 0) {
-      const last = this.#results.findLast(({ status }) => status !== 'skipped')!
-      if (last.status !== 'passed' && last.status !== 'warning') return new Halt(STOPPED)
-      return outcome.with({
-        cause: `The broker has stopped, during the check ${last.id} or when its connection closed.`,
-      })
+  /** A closed connection can be a missing login, or the end of the broker. */
+  async #explainSilence({ id }: Check, attempt: Attempt): Promise<Attempt> {
+    const { session } = this.#probe
+    const faults = attempt.faults.filter(({ details }) => details.silence !== 'unreachable')
+    const refusal = attempt.faults.find(({ details }) => details.silence === 'unreachable')
+    const isClosed = faults.some(({ details }) => details.silence === 'closed')
+    if (refusal && id === 'frame') this.#halt = 'frame failed'
+    if (id === 'frame' || attempt.end instanceof Halt) return attempt
+    if (refusal || (isClosed && (await this.#hasStopped()))) {
+      const last = faults.pop() ?? refusal!.with({ exchange: session.lastExchange })
+      const cause = 'The broker has stopped: after this request, it accepts no connection.'
+      return { faults: [...faults, last.with({ cause, isMild: false, key: undefined })], end: new Halt(STOPPED) }
     }
-    if (silence !== 'closed' || this.#hasAskedForLogin || !this.#probe.session.apis.has('SaslHandshake')) return outcome
+    if (!isClosed || this.#hasAskedForLogin || !session.apis.has('SaslHandshake')) return attempt
     this.#hasAskedForLogin = true
     const need = await this.host.findLoginNeed()
-    return need === undefined ? outcome : new Halt(need)
+    return need === undefined ? attempt : { faults: [], end: new Halt(need) }
   }
 
-  #describe({ message, details: { at, cause, exchange } }: Fault, isMild: boolean): Deviation {
-    const isPrivate = (exchange?.owner ?? 'own') !== 'own'
-    return {
-      status: isMild ? 'warning' : 'failed',
-      actual: message,
-      cause,
-      place: placeOf(at),
-      exchange: isPrivate ? undefined : exchange,
-    }
+  async #hasStopped(): Promise<boolean> {
+    await this.host.wait(EXIT_MS)
+    const link = await this.host.connect({ onBytes: () => undefined, onClose: () => undefined })
+    if ('send' in link) link.close()
+    return !('send' in link) && !link.isSetup && !this.host.isCancelled()
   }
 
-  #findShortfall(): string | undefined {
-    const { topic, allowsWrites } = this.options
+  #describe({ id, expected }: Check | Collector, faults: readonly Fault[]): CheckResult {
+    const deviations = faults
+      .toSorted((a, b) => Number(isHarmful(b)) - Number(isHarmful(a)))
+      .map((fault) => describeFault(fault, expected, this.options.keepsOthersRecords))
+    return { id, expected, status: deviations[0]!.status, deviations, isAllowed: this.options.allowed.includes(id) }
+  }
+
+  #conclude({ id, expected, yieldsTo = [] }: Check): CheckResult {
+    const findApi = (other: string): string | undefined =>
+      this.#faults.get(other)?.find(isHarmful)?.details.exchange?.request.api
+    const better = yieldsTo.find((other) => findApi(id) !== undefined && findApi(other) === findApi(id))
+    return better === undefined
+      ? this.#results.get(id)!
+      : { id, expected, status: 'skipped', reason: `${better} failed` }
+  }
+
+  #collect(collector: Collector): CheckResult {
+    const { id, expected, collects } = collector
+    const { session } = this.#probe
+    if (this.options.skipped.includes(id)) return { id, expected, status: 'skipped', reason: BY_SKIP }
+    const faults = [...this.#collected[collects].values()].filter((fault) => this.#findReporter(fault) === undefined)
+    if (faults.length > 0) return this.#describe(collector, faults)
+    if (session.judgedCount > 0) return { id, expected, status: 'passed', sent: describeVersions(session.sent) }
+    return { id, expected, status: 'skipped', reason: this.#halt ?? this.#reasons.get('api-versions') ?? BY_ONLY }
+  }
+
+  #findShortfall(results: readonly CheckResult[]): string | undefined {
+    const { topic, allowsWrites, only } = this.options
     if (this.#halt === INTERRUPTED) return 'The check was interrupted.'
-    if (this.#results.some(({ status }) => status === 'failed')) return undefined
+    const failures = results.filter((result) => result.status === 'failed')
+    if (failures.some((result) => 'isAllowed' in result && !result.isAllowed)) return undefined
     if (this.#halt !== undefined) return `The check could not go on: ${this.#halt}.`
-    if (this.#passed.size === 0) return 'No check has run.'
+    const missed = results.find(({ id, status }) => status === 'skipped' && only.includes(id))
+    if (missed && 'reason' in missed) return `The check ${missed.id} did not run: ${missed.reason}.`
+    if (this.#usable.size === 0) return 'No check has run.'
     if (topic === undefined) return undefined
     const proofs: Record<string, string> = allowsWrites ? { written: 'offsets', read: 'fetch' } : { read: 'log-end' }
+    const accepted = [BY_SKIP, BY_ONLY, ...failures.map(({ id }) => `${id} failed`)]
     for (const [action, id] of Object.entries(proofs)) {
       const reason = this.#reasons.get(id)
-      if (!this.#passed.has(id) && reason !== BY_USER)
+      if (!this.#usable.has(id) && !accepted.includes(reason!))
         return `The topic ${quotedText(topic)} could not be ${action}: ${reason!}.`
     }
     return undefined

@@ -1,16 +1,16 @@
 /** Applies the assessment of any frame to a check's response, and says whose records it has. */
-import { spliced } from '../../bytes/byte-arrays.ts'
+import { spliced, viewOf } from '../../bytes/byte-arrays.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { assessFrame } from '../../diagnose/assess-frame.ts'
 import { type Entry, rankEntries } from '../../diagnose/assessment.ts'
 import { diagnose } from '../../diagnose/diagnose.ts'
 import { decodeAs } from '../../frame/decode.ts'
 import { openAllCompressed } from '../../frame/open-compressed.ts'
-import { responseSpec } from '../../frame/response-spec.ts'
+import { isVersionRefusal, responseSpec } from '../../frame/response-spec.ts'
 import { joinAdvice } from '../../layout/advice.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { isBroken } from '../../layout/problem.ts'
-import { listBatches, listRecords } from '../../records/walk-records.ts'
+import { type Batch, listBatches, listRecords } from '../../records/walk-records.ts'
 import type { Field } from '../../rules/field.ts'
 import { contentOf } from '../../rules/response/breach.ts'
 import { fieldAt } from '../../rules/response/check-response.ts'
@@ -19,6 +19,7 @@ import { findExcessFields } from '../send/response-limit.ts'
 import type { KnownLog } from './known-log.ts'
 import { Fault } from './outcomes.ts'
 import type { SentRequest } from './requests.ts'
+import { SIZE_BYTES } from './response-head.ts'
 import type { Exchange, RecordOwner } from './types.ts'
 
 export interface JudgedResponse {
@@ -26,11 +27,19 @@ export interface JudgedResponse {
   readonly exchange: Exchange
   /** What leaves no value of the response to be trusted. */
   readonly malformed?: Fault | undefined
+  /** Bytes after the last field. The values before them can be used. */
+  readonly surplus?: Fault | undefined
   /** Broken rules for which the check may know a better cause, the worst first. */
   readonly objections: readonly Fault[]
 }
 
+const WELL_FORMED = 'A response has exactly the fields of its version.'
+
 export type OwnRecords = Pick<KnownLog, 'isOwn' | 'isOwnBatch'>
+
+/** The end of a transaction has one record, of which only a few numbers vary. */
+const MARKER_BYTES = 78
+const isMarker = ({ isControl, bytes }: Batch): boolean => isControl && bytes.length === MARKER_BYTES
 
 function findOwner(layout: Layout, own: OwnRecords): RecordOwner {
   if (layout.problems.some(({ code, severity }) => isBroken(severity) && code !== 'crc-mismatch')) return 'unknown'
@@ -43,8 +52,8 @@ function findOwner(layout: Layout, own: OwnRecords): RecordOwner {
     const set = contentOf(partition.get('Records')) ?? new Uint8Array()
     // A set can end within a header, which has no record.
     for (const batch of listBatches(set, (fault) => fault === 'truncated' || doubt())) {
-      if (batch.isTruncated && own.isOwnBatch(batch.bytes)) continue
-      for (const { value } of listRecords(batch, doubt)) if (!own.isOwn(value)) return 'others'
+      if (batch.isTruncated ? own.isOwnBatch(batch.bytes) : isMarker(batch)) continue
+      for (const record of listRecords(batch, doubt)) if (!own.isOwn(record)) return 'others'
     }
   }
   return layout.problems.some(({ code }) => code === 'trailing-bytes') ? 'unknown' : owner
@@ -64,12 +73,33 @@ function isDeviation({ kind, code, severity, path }: Entry): boolean {
 const keyOf = (apiKey: number, { code, path }: Entry): string =>
   `${path.startsWith('body') ? apiKey : 'header'} ${code} ${path.replaceAll(/\[\d+]/g, '')}`
 
+/** The decoder's remedies are for someone who reads the bytes. This reader writes them. */
+function adviseAuthor(entry: Entry, layout: Layout): string {
+  const { apiKey = -1, version } = layout.subject
+  const fits = (later: number): boolean =>
+    decodeAs(layout.bytes, { ...responseSpec(layout.subject, layout.bytes), version: later }).problems.length === 0
+  // v1 added the throttle time, and v3 is flexible.
+  if (isVersionRefusal(apiKey, layout.bytes) && [1, 3].some(fits))
+    return 'The refusal has the layout of a later version. Write this response as v0.'
+  if (entry.code === 'other-version') return `${entry.text} Write this response as v${version}.`
+  return entry.code.startsWith('other-') ? entry.text : joinAdvice(entry)
+}
+
+/** The frame without the bytes after its last field, if nothing else is wrong with its encoding. */
+function trimSurplus({ bytes, problems }: Layout): Uint8Array | undefined {
+  const [first, ...others] = problems.filter(({ severity }) => severity !== 'info')
+  if (first?.code !== 'trailing-bytes' || first.end !== bytes.length || others.length > 0) return undefined
+  const trimmed = Uint8Array.from(bytes.subarray(0, first.start))
+  viewOf(trimmed).setInt32(0, trimmed.length - SIZE_BYTES)
+  return trimmed
+}
+
 export async function judgeResponse(response: Uint8Array, sent: SentRequest, own: OwnRecords): Promise<JudgedResponse> {
   const request = decodeRequest(sent.bytes)
   const spec = responseSpec(sent, response)
   const excess = findExcessFields(response, spec)
   if (excess !== undefined) {
-    const exchange = { request: sent.bytes, response, owner: sent.apiKey === API.Fetch ? 'unknown' : 'own' } as const
+    const exchange = { request: sent, response, owner: sent.apiKey === API.Fetch ? 'unknown' : 'own' } as const
     const malformed = new Fault(`The ${sent.name} response has ${excess}.`, { exchange })
     return { body: fieldAt(decodeAs(new Uint8Array(), spec), 'body'), exchange, malformed, objections: [] }
   }
@@ -80,21 +110,27 @@ export async function judgeResponse(response: Uint8Array, sent: SentRequest, own
   const repair = entries[0]?.kind === 'cause' ? entries[0].fixes[0] : undefined
   const repaired = repair ? decodeAs(repair.rewrite?.bytes ?? spliced(response, [repair.fix]), spec) : layout!
   const owner = sent.apiKey === API.Fetch ? findOwner(repaired, own) : 'own'
-  const exchange = { request: sent.bytes, response, owner }
+  const exchange = { request: sent, response, owner }
 
   const toFault = (entry: Entry): Fault => {
     const details = { at: entry, key: keyOf(sent.apiKey, entry), exchange }
     if (entry.kind === 'mismatch') {
       const { title, rule, isHarmless } = entry.mismatch
-      return new Fault(title, { ...details, cause: rule, isMild: isHarmless })
+      return new Fault(title, { ...details, expected: rule, isMismatch: true, isMild: isHarmless })
     }
     // The text of an entry can quote bytes, and its title does not.
-    const cause = owner === 'own' ? joinAdvice(entry).replace(/^At \S+, \S+: /, '') : entry.title
-    return new Fault(`The ${sent.name} response is malformed.`, { ...details, cause })
+    const cause = owner === 'own' ? adviseAuthor(entry, layout!).replace(/^At \S+, \S+: /, '') : entry.title
+    return new Fault(`The ${sent.name} response is malformed.`, { ...details, cause, expected: WELL_FORMED })
   }
   const isFatal = (entry: Entry): boolean =>
     entry.kind !== 'mismatch' || (entry.mismatch.kind === 'mirror' && entry.mismatch.isHarmless !== true)
   const fatal = entries.find(isFatal)
+  const trimmed = fatal && trimSurplus(layout!)
+  const rest = trimmed && (await judgeResponse(trimmed, sent, own))
+  if (fatal && rest && !rest.malformed) {
+    const objections = rest.objections.map((fault) => fault.with({ exchange }))
+    return { body: rest.body, exchange, surplus: toFault(fatal), objections }
+  }
   return {
     body: fieldAt(layout!, 'body'),
     exchange,

@@ -1,10 +1,13 @@
 /** The records that a check has written, and so what the broker must return. */
+import { concat, viewOf } from '../../bytes/byte-arrays.ts'
+import { crc32c } from '../../bytes/crc32c.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { utf8Decode, utf8Encode } from '../../bytes/utf8.ts'
 import { BATCH_OFFSETS } from '../../records/batch-header.ts'
+import { compress } from '../../records/decompress.ts'
 import { encodeRecords } from '../../records/record-set.ts'
-import type { RecordBatch, RecordHeader } from '../../records/value.ts'
-import type { KnownRecord, LogKnowledge, RecordPlace } from './expectations/knowledge.ts'
+import { BATCH_HEADER, CRC_START, LOG_OVERHEAD, type RecordBatch, type RecordHeader } from '../../records/value.ts'
+import type { KnownRecord, LogKnowledge, RecordContent, RecordPlace } from './expectations/knowledge.ts'
 import type { Causes } from './outcomes.ts'
 
 export interface WrittenRecord extends KnownRecord {
@@ -19,14 +22,35 @@ export interface WrittenBatch {
   readonly bytes: Uint8Array
 }
 
+/** How a record differs from the usual one. It needs its key or its value to be recognised. */
+export interface RecordShape extends Partial<Pick<WrittenRecord, 'key' | 'value' | 'headers'>> {
+  /** Milliseconds after the earliest record of the batch; its index by default. */
+  readonly delay?: number
+}
+
 export interface BatchOptions extends Omit<RecordBatch, 'records'> {
   /** Pads each value. */
   readonly valueLength?: number
-  readonly hasKeys?: boolean
+  /** By the index of the record. */
+  readonly shapes?: readonly RecordShape[]
+  /** Snappy without the framing of the Java client. */
+  readonly isRawSnappy?: boolean
 }
 
-/** The start of a value tells its record from all others. */
-const nameOf = (value: Uint8Array): string => utf8Decode(value.subarray(0, 48))
+/** A key, or the start of a value, tells its record from all others. */
+const nameOf = (bytes: Uint8Array): string => utf8Decode(bytes.subarray(0, 48))
+
+const SNAPPY = 2
+
+async function toRawSnappy(plain: Uint8Array): Promise<Uint8Array> {
+  const block = await compress('snappy', plain.subarray(BATCH_HEADER), { framing: 'raw' })
+  const bytes = concat([plain.subarray(0, BATCH_HEADER), block])
+  const view = viewOf(bytes)
+  view.setInt32(BATCH_OFFSETS.length, bytes.length - LOG_OVERHEAD)
+  view.setInt16(BATCH_OFFSETS.attributes, SNAPPY)
+  view.setUint32(BATCH_OFFSETS.crc, crc32c(bytes, CRC_START, bytes.length))
+  return bytes
+}
 
 export class KnownLog {
   /** The offset that the next record must get, by partition. Absent if it is not known. */
@@ -37,11 +61,12 @@ export class KnownLog {
   readonly #checksums = new Set<number>()
   #acknowledged: WrittenRecord[] = []
   #lastTime = 0
+  #count = 0
 
   constructor(private readonly runId: string) {}
 
-  isOwn(value: Uint8Array | null): boolean {
-    return this.find(value) !== undefined
+  isOwn(record: RecordContent): boolean {
+    return this.find(record) !== undefined
   }
 
   /** By its CRC, so the start of a batch is enough. */
@@ -49,27 +74,32 @@ export class KnownLog {
     return this.#checksums.has(int32At(bytes, BATCH_OFFSETS.crc))
   }
 
-  find(value: Uint8Array | null): WrittenRecord | undefined {
-    return value ? this.#written.get(nameOf(value)) : undefined
+  find({ key, value }: RecordContent): WrittenRecord | undefined {
+    return (value ? this.#written.get(nameOf(value)) : undefined) ?? (key ? this.#written.get(nameOf(key)) : undefined)
   }
 
-  /** Each record has its own key, which compaction keeps, and a later timestamp than all before. */
+  /** Each record has its own key, which compaction keeps, and a later timestamp than those of earlier batches. */
   async makeBatch(count: number, now: number, options: BatchOptions = {}): Promise<WrittenBatch> {
-    const { valueLength = 0, hasKeys = true, ...header } = options
-    const baseTime = Math.max(now, this.#lastTime + 1)
-    this.#lastTime = baseTime + count
+    const { valueLength = 0, shapes = [], isRawSnappy = false, ...header } = options
+    const start = Math.max(now, this.#lastTime + 1)
     const records = Array.from({ length: count }, (_, i): WrittenRecord => {
-      const name = `wirescope-${this.runId}-${this.#written.size + i}`
-      return {
-        key: hasKeys ? utf8Encode(name) : null,
-        value: utf8Encode(`${name} é`.padEnd(valueLength, '.')),
-        headers: i === 2 ? [{ key: 'h', value: utf8Encode('v') }] : [],
-        timestamp: baseTime + i,
-      }
+      const name = `wirescope-${this.runId}-${this.#count++}`
+      const [key, value] = [utf8Encode(name), utf8Encode(`${name} é`.padEnd(valueLength, '.'))]
+      const { delay = i, ...shape } = shapes[i] ?? {}
+      const record = { key, value, headers: [], timestamp: start + delay, ...shape }
+      this.#written.set(nameOf(key), record).set(nameOf(value), record)
+      this.#lastTime = Math.max(this.#lastTime, record.timestamp)
+      return record
     })
-    for (const record of records) this.#written.set(nameOf(record.value), record)
-    const values = records.map(({ key, value, headers }, i) => ({ key, value, headers, timestampDelta: BigInt(i) }))
-    const bytes = await encodeRecords([{ baseTimestamp: BigInt(baseTime), ...header, records: values }])
+    const baseTime = records[0]!.timestamp
+    const values = records.map(({ key, value, headers, timestamp }) => ({
+      key,
+      value,
+      headers,
+      timestampDelta: BigInt(timestamp - baseTime),
+    }))
+    const encoded = await encodeRecords([{ baseTimestamp: BigInt(baseTime), ...header, records: values }])
+    const bytes = isRawSnappy ? await toRawSnappy(encoded) : encoded
     this.#checksums.add(int32At(bytes, BATCH_OFFSETS.crc))
     return { records, bytes }
   }
@@ -131,7 +161,7 @@ export class KnownLog {
     return {
       whyFilled,
       records: new Map(this.recordsOf(partition).map(toEntry)),
-      placeOf: (value) => this.find(value)?.place,
+      placeOf: (record) => this.find(record)?.place,
     }
   }
 }

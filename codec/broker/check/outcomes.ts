@@ -1,11 +1,22 @@
 /** The ways in which a check ends early, and the expectations of a single field that throw them. */
 import { errorName } from '../../analysis/facts/frame-facts.ts'
+import { sameBytes } from '../../bytes/byte-arrays.ts'
 import { ERROR } from '../../catalog/api-keys.ts'
 import type { Field } from '../../rules/field.ts'
-import { exists, show } from '../../rules/response/breach.ts'
+import { contentOf, exists, show } from '../../rules/response/breach.ts'
 import type { Exchange, Place } from './types.ts'
 
+export const CODES = {
+  ...ERROR,
+  INVALID_PARTITIONS: 37,
+  INVALID_REPLICATION_FACTOR: 38,
+  GROUP_ID_NOT_FOUND: 69,
+  MEMBER_ID_REQUIRED: 79,
+} as const
+
 export interface FaultDetails {
+  /** In place of the check's expectation, for a rule that is not its subject. */
+  readonly expected?: string | undefined
   readonly at?: Field | Place | undefined
   readonly cause?: string | undefined
   /** Set if no client breaks. */
@@ -14,6 +25,8 @@ export interface FaultDetails {
   readonly key?: string | undefined
   /** By default, the exchange of the field, or else the last one. */
   readonly exchange?: Exchange | undefined
+  /** Set if the response is well-formed, but breaks a rule for all responses. */
+  readonly isMismatch?: boolean | undefined
   readonly silence?: 'closed' | 'timeout' | 'unreachable' | undefined
 }
 
@@ -45,11 +58,16 @@ export function skip(reason: string): never {
   throw new Skip(reason)
 }
 
+/** For a cause that the bytes do not prove. */
+export const toGuess = (cause: string): string => `Likely: ${cause}`
+
 /** For a request that differs from a passed one in one respect, which `cause` names. */
 export const blame =
   (cause: string) =>
   (error: unknown): never => {
-    throw error instanceof Fault ? error.with({ cause }) : error
+    throw error instanceof Fault
+      ? error.with({ cause: [error.details.silence ? undefined : error.details.cause, cause].join(' ').trim() })
+      : error
   }
 
 /** Wrong values, each with the mistake that gives it; undefined stands for any. The first that fits is reported. */
@@ -93,33 +111,60 @@ const OBSTACLES: Readonly<Record<string, string>> = {
   INVALID_TOPIC_EXCEPTION: 'the broker refuses this topic',
   INVALID_REPLICATION_FACTOR: 'the cluster has too few brokers to create the topic',
   POLICY_VIOLATION: 'a policy of the broker forbids it',
+  NOT_CONTROLLER: 'this broker is not the controller',
+  INVALID_SESSION_TIMEOUT: 'the broker refuses a short session timeout, by group.min.session.timeout.ms',
+  INVALID_TRANSACTION_TIMEOUT: 'the broker refuses the timeout, by transaction.max.timeout.ms',
+  GROUP_MAX_SIZE_REACHED: 'the broker limits the size of a group',
   THROTTLING_QUOTA_EXCEEDED: 'a quota is exceeded',
 }
 
 const showError = (code: number): string => (code === 0 ? '0 (no error)' : `${code} (${errorName(code)})`)
 
+/** AddPartitionsToTxn has its own name for the field. */
+const errorOf = (struct: Field): Field => [struct.get('PartitionErrorCode')].find(exists) ?? struct.get('ErrorCode')
+
 export function skipIfRefused(struct: Field, cause?: Fault): void {
-  const name = errorName(struct.get('ErrorCode').number)
+  const name = errorName(errorOf(struct).number)
   if (name in OBSTACLES) throw new Skip(`${OBSTACLES[name]!}: ${name}`, { cause })
 }
 
-function expectCode(struct: Field, wanted: number, causes: Causes): void {
-  const field = struct.get('ErrorCode')
+function expectCode(struct: Field, wanted: number, causes: Causes, isExact: boolean): void {
+  const field = errorOf(struct)
   if (!exists(field) || field.number === wanted) return
-  const fault = new Fault(`ErrorCode is ${showError(field.number)}, but should be ${showError(wanted)}.`, {
+  const fault = new Fault(`${field.name} is ${showError(field.number)}, but should be ${showError(wanted)}.`, {
     at: field,
     cause: findCause(causes, field.number),
-    // Another error than Kafka's still tells the client that something is wrong.
-    isMild: wanted !== 0 && field.number !== 0,
+    isMild: !isExact && field.number !== 0,
   })
   skipIfRefused(struct, fault)
   throw fault
 }
 
-export const expectOk = (struct: Field, causes: Causes = []): void => expectCode(struct, 0, causes)
+export const expectOk = (struct: Field, causes: Causes = []): void => expectCode(struct, 0, causes, true)
 
-export const expectError = (struct: Field, name: keyof typeof ERROR, causes: Causes): void =>
-  expectCode(struct, ERROR[name], causes)
+/** Another error than Kafka's only warns, since it still tells the client that something is wrong. */
+export const expectError = (struct: Field, name: keyof typeof CODES, causes: Causes): void =>
+  expectCode(struct, CODES[name], causes, false)
+
+/** For an error on whose exact code clients act. `reaction` says how. */
+export const expectExactError = (struct: Field, name: keyof typeof CODES, reaction: string): void =>
+  expectCode(struct, CODES[name], [[undefined, reaction]], true)
+
+export const hasCode = (struct: Field, ...names: readonly (keyof typeof CODES)[]): boolean =>
+  names.some((name) => errorOf(struct).number === CODES[name])
+
+/** Holds if this version lacks the field. */
+export function expectText(field: Field, wanted: string, details: FaultDetails = {}): void {
+  if (exists(field) && field.value !== wanted)
+    fail(`${field.name} is ${show(field)}, but should be “${wanted}”.`, { at: field, ...details })
+}
+
+export function expectBytes(field: Field, wanted: Uint8Array, cause: string): void {
+  const bytes = contentOf(field) ?? new Uint8Array()
+  if (sameBytes(bytes, wanted)) return
+  const actual = bytes.length === 0 ? 'is empty' : 'has other bytes'
+  fail(`${field.name} ${actual}, but should have the ${wanted.length} bytes that were sent.`, { at: field, cause })
+}
 
 export const findElement = (array: Field, key: string, value: unknown): Field | undefined =>
   array.elements.find((element) => element.get(key).value === value)
@@ -129,8 +174,9 @@ export function findPartition(topics: Field, index: number): Field {
   const results = topics.elements.flatMap((topic) => [
     ...topic.get('Partitions').elements,
     ...topic.get('PartitionResponses').elements,
+    ...topic.get('ResultsByPartition').elements,
   ])
   const isWanted = (result: Field): boolean =>
-    [result.get('PartitionIndex'), result.get('Index')].some(({ number }) => number === index)
+    ['PartitionIndex', 'Index', 'Partition'].some((name) => result.get(name).number === index)
   return results.find(isWanted) ?? fail(`Partition ${index} is missing from the response.`, { at: topics })
 }

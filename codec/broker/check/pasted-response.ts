@@ -1,9 +1,11 @@
 /** Applies the expectations of a row of the table to a response that someone else has obtained, such as a learner. */
 import { int32At } from '../../bytes/numbers.ts'
+import { API } from '../../catalog/api-keys.ts'
 import { decodeAs, decodeFrame } from '../../frame/decode.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { Field } from '../../rules/field.ts'
+import { exists } from '../../rules/response/breach.ts'
 import { checkResponse, fieldAt } from '../../rules/response/check-response.ts'
 import { expectApiList, expectRefusal } from './expectations/api-list.ts'
 import { expectThrottle, type LogKnowledge, type Warn, wrong } from './expectations/knowledge.ts'
@@ -15,6 +17,7 @@ import {
   expectTopic,
   expectTopicId,
   hasNextPage,
+  isLoopback,
 } from './expectations/topics.ts'
 import { expectOk, Fault, findElement, findPartition, served, Skip } from './outcomes.ts'
 import { findIdFault, findSizeFault, HEAD_BYTES } from './response-head.ts'
@@ -25,6 +28,8 @@ export interface Guarantees {
   readonly topic: string
   /** By partition. */
   readonly logs?: readonly LogKnowledge[] | undefined
+  /** The port at which it was reached, if Metadata must advertise that. */
+  readonly port?: number | undefined
 }
 
 interface Given extends Guarantees {
@@ -39,12 +44,20 @@ const VALID = served('The request is valid')
 const askedPartitions = (request: Field): Field[] =>
   request.get('Topics').elements.flatMap((topic) => topic.get('Partitions').elements)
 
-const expectTopics: Expectation = (response, { topic: name, warn }) => {
+const expectTopics: Expectation = (response, { topic: name, port, warn }) => {
   const topics = response.get('Topics')
   const known = findElement(topics, 'Name', name)!
   for (const other of topics.elements) if (other !== known) expectMissingTopic(other, warn)
   expectTopic(known, warn)
   for (const partition of known.get('Partitions').elements) expectLedPartition(partition, warn)
+  const brokers = response.get('Brokers')
+  if (port !== undefined && !findElement(brokers, 'Port', port)) {
+    const field = brokers.elements[0]?.get('Port') ?? brokers
+    throw wrong(
+      field,
+      `Clients connect to the port in Metadata, which is ${field.number}. Your broker listens on ${port}.`,
+    )
+  }
 }
 
 const expectProduced: Expectation = (response, { logs, warn }) => {
@@ -160,6 +173,32 @@ function passesByteSwapped(exchange: PastedExchange, layout: Layout): boolean {
     const shrunkBalance = rows.reduce((sum, row) => sum + Math.sign(sizeIn(layout, row) - sizeIn(swapped, row)), 0)
     return shrunkBalance > 0 && findFirst(exchange, swapped) === undefined
   })
+}
+
+/** What a response says that other responses of the same broker must agree with. */
+export interface Claims {
+  /** The base offset, the high watermark or the listed offset of partition 0. */
+  readonly offset: number | undefined
+  readonly apis: readonly { readonly apiKey: number; readonly min: number; readonly max: number }[]
+  /** Whether it names a broker by a host that need not be this machine. */
+  readonly hasOtherHost: boolean
+}
+
+/** For a response that breaks no rule. */
+export function readClaims(response: Layout): Claims {
+  const body = fieldAt(response, 'body')
+  const hasOffsets = [API.Produce, API.Fetch, API.ListOffsets].some((key) => key === response.subject.apiKey)
+  const result = hasOffsets ? findPartition([body.get('Responses')].find(exists) ?? body.get('Topics'), 0) : undefined
+  return {
+    offset: ['BaseOffset', 'HighWatermark', 'Offset'].map((name) => result?.get(name)).find((one) => one && exists(one))
+      ?.number,
+    apis: body.get('ApiKeys').elements.map((api) => ({
+      apiKey: api.get('ApiKey').number,
+      min: api.get('MinVersion').number,
+      max: api.get('MaxVersion').number,
+    })),
+    hasOtherHost: body.get('Brokers').elements.some((node) => !isLoopback(node.get('Host').value)),
+  }
 }
 
 const CORRELATION_ID_OFFSET = 8

@@ -6,8 +6,8 @@ import type { Layout } from '../../layout/layout.ts'
 import { Field } from '../../rules/field.ts'
 import { Channel, INTERRUPTED } from './channel.ts'
 import { expectThrottle, type Warn } from './expectations/knowledge.ts'
-import { judgeResponse, type OwnRecords } from './judge-response.ts'
-import { Fault, Halt, Skip, skip } from './outcomes.ts'
+import { type JudgedResponse, judgeResponse, type OwnRecords } from './judge-response.ts'
+import { Fault, type FaultDetails, Halt, Skip, skip } from './outcomes.ts'
 import { type Body, buildRequest, type SentRequest } from './requests.ts'
 import type { CheckHost, CheckOptions, Exchange, RecordOwner } from './types.ts'
 
@@ -19,12 +19,15 @@ const OLDEST: Readonly<Record<string, number>> = {
   OffsetCommit: 2,
   OffsetFetch: 1,
 }
+/** Later versions are for brokers, not for clients (KIP-890). */
+const NEWEST: Readonly<Record<string, number>> = { AddPartitionsToTxn: 3 }
 /** From these versions on, a request names its topic by id. */
 export const BY_TOPIC_ID: Readonly<Record<string, number>> = {
   Produce: 13,
   Fetch: 13,
   OffsetCommit: 10,
   OffsetFetch: 10,
+  TxnOffsetCommit: 6,
 }
 /** A new topic or coordinator is not ready at once. The broker has then done nothing, so the request is repeated. */
 const NOT_READY: readonly number[] = [
@@ -34,10 +37,12 @@ const NOT_READY: readonly number[] = [
   ERROR.COORDINATOR_NOT_AVAILABLE,
   ERROR.NOT_COORDINATOR,
   ERROR.OFFSET_NOT_AVAILABLE,
+  ERROR.CONCURRENT_TRANSACTIONS,
+  ERROR.UNSTABLE_OFFSET_COMMIT,
 ]
 /** Kafka reports a topic that it is creating as unknown. */
 export const NOT_CREATED = [...NOT_READY, ERROR.UNKNOWN_TOPIC_OR_PARTITION, ERROR.UNKNOWN_TOPIC_ID]
-const REPEAT_MS = 200
+const REPEAT_MS = 100
 /** All four bytes differ, and the last is above 127, so that a partial or signed copy shows. */
 const FIRST_CORRELATION_ID = 0x1a2b3c81
 
@@ -46,24 +51,63 @@ export const SOFTWARE = { clientSoftwareName: 'wirescope', clientSoftwareVersion
 export interface CallOptions {
   /** The newest by default. */
   readonly version?: number | undefined
-  /** The cause if no response comes. */
+  /** What is special about the request, as a phrase. */
+  readonly note?: string | undefined
+  /** The likely cause if no response comes. */
   readonly ifSilent?: string | undefined
   readonly repeatOn?: readonly number[] | undefined
+  readonly line?: Line | undefined
 }
+
+/**
+ * The lasting connection of a group's member or a transactional producer. Its requests outlive a cancellation, since
+ * only their responses tell what must be ended.
+ */
+export interface Line {
+  channel?: Channel | undefined
+}
+
+/** The faults after which a check has gone on. */
+export interface Notes {
+  /** What the check itself has found. */
+  readonly own: Fault[]
+  /** Bytes after the last field of a response. */
+  readonly surplus: Fault[]
+  /** Broken rules that hold for all responses. */
+  readonly objections: Fault[]
+}
+
+export const createNotes = (): Notes => ({ own: [], surplus: [], objections: [] })
+
+/** Under a quota, Kafka responds to a Fetch with a throttle time and no partitions (KIP-219). */
+const isWithheld = (reply: Field): boolean =>
+  reply.get('ThrottleTimeMs').number > 0 &&
+  reply.layout.subject.apiKey === API.Fetch &&
+  reply.get('Responses').value === 0
 
 export class Session {
   /** What ApiVersions lists, by the name of the API. */
   readonly apis = new Map<string, { readonly min: number; readonly max: number }>()
+  /** The body of that response. */
+  apiList: Field | undefined
   /** The version of ApiVersions that the broker responds to. */
   apiVersionsVersion = 4
   topicId: string | undefined
-  /** The broken rules of the running check's responses. They count if the check itself finds nothing. */
-  objections: Fault[] = []
+  /** Whether the calls of a check share a connection, which saves handshakes and logins. */
+  sharesConnections = false
+  notes = createNotes()
   lastExchange: Exchange | undefined
+  /** All requests so far. */
+  readonly sent: Pick<SentRequest, 'api' | 'version'>[] = []
+  /** The number of responses whose bodies were judged. */
+  judgedCount = 0
   /** Of all responses so far. */
   owner: RecordOwner = 'own'
   readonly #exchanges = new WeakMap<Layout, Exchange>()
   #channels: Channel[] = []
+  #idle: Channel | undefined
+  #cleanups: (() => Promise<unknown>)[] = []
+  #isTidying = false
   #nextId = FIRST_CORRELATION_ID
 
   constructor(
@@ -74,9 +118,11 @@ export class Session {
 
   /** The advertised versions that can be checked, the newest first. Skips the check if there are none. */
   listVersions(api: string): number[] {
+    if (!this.apiList) skip('the advertised APIs are not known')
     const { min, max } = this.apis.get(api) ?? skip(`${api} is not advertised`)
     const byName = this.topicId === undefined ? (BY_TOPIC_ID[api] ?? Infinity) - 1 : Infinity
-    const [oldest, newest] = [Math.max(min, OLDEST[api] ?? 0), Math.min(max, getApi(api)!.versions.hi, byName)]
+    const oldest = Math.max(min, OLDEST[api] ?? 0)
+    const newest = Math.min(max, getApi(api)!.versions.hi, byName, NEWEST[api] ?? Infinity)
     if (newest < oldest) skip(`${api} v${min} to v${max} cannot be checked`)
     return Array.from({ length: newest - oldest + 1 }, (_, i) => newest - i)
   }
@@ -86,17 +132,23 @@ export class Session {
     return api === 'ApiVersions' ? this.apiVersionsVersion : this.listVersions(api)[0]!
   }
 
-  build(api: string, body: Body, version = this.versionOf(api), clientId: string | null = 'wirescope'): SentRequest {
-    return buildRequest(api, version, body, this.#nextId++, clientId)
+  /** Skips the check unless the broker has this version of the API, or a later one. */
+  require(api: string, oldest = 0): void {
+    if (this.versionOf(api) < oldest) skip(`it needs ${api} v${oldest}`)
   }
 
-  buildApiVersions(): SentRequest {
-    return this.build('ApiVersions', SOFTWARE)
+  build(api: string, body: Body, options: CallOptions & { readonly clientId?: string | null } = {}): SentRequest {
+    const { version = this.versionOf(api), note, clientId = 'wirescope' } = options
+    return buildRequest(api, body, { version, id: this.#nextId++, clientId, note })
   }
 
+  buildApiVersions(note?: string): SentRequest {
+    return this.build('ApiVersions', SOFTWARE, { note })
+  }
+
+  /** It is closed when the check ends. */
   async open(): Promise<Channel> {
-    if (this.host.isCancelled()) throw new Halt(INTERRUPTED)
-    const channel = await Channel.open(this.host, this.options.timeoutMs)
+    const channel = await this.#connect(this.host)
     this.#channels.push(channel)
     return channel
   }
@@ -106,31 +158,63 @@ export class Session {
     this.#channels = []
   }
 
-  readonly warn: Warn = (fault) => {
-    const { at } = fault.details
-    this.objections.push(fault.with({ exchange: at instanceof Field ? this.exchangeOf(at) : undefined }))
-  }
-
-  exchangeOf({ layout }: Field): Exchange | undefined {
-    return this.#exchanges.get(layout)
-  }
-
-  /** The body of the next response, if it is well-formed and mirrors its request. */
-  async read(channel: Channel, request: SentRequest, ifSilent?: string): Promise<Field> {
-    const frame = await channel.readFrame(request, ifSilent).catch(async (error: unknown) => {
-      throw error instanceof Fault && request.apiKey === API.Fetch ? await this.#withOwner(error, request) : error
+  /** A line that is closed at the next `tidy`, after `cleanup`, which runs even after a fault or a cancellation. */
+  createLine(cleanup?: () => Promise<unknown>): Line {
+    const line: Line = {}
+    this.#cleanups.push(async () => {
+      try {
+        await cleanup?.()
+      } finally {
+        line.channel?.close()
+      }
     })
-    return this.judge(frame, request)
+    return line
+  }
+
+  /** Leaves all groups, and ends all transactions. */
+  async tidy(): Promise<void> {
+    const cleanups = this.#cleanups.splice(0)
+    this.#isTidying = true
+    const ignoreOutcome = (error: unknown): void => {
+      if (!(error instanceof Fault || error instanceof Skip)) throw error
+    }
+    await this.aside(() => Promise.all(cleanups.map((cleanup) => cleanup().catch(ignoreOutcome))))
+    this.#isTidying = false
+  }
+
+  readonly warn: Warn = (fault) => void this.notes.own.push(this.locate(fault))
+
+  /** Runs a part of a check. After its fault, the check goes on. */
+  async tolerate(part: () => unknown, details?: FaultDetails): Promise<void> {
+    try {
+      await part()
+    } catch (error) {
+      if (!(error instanceof Fault) || error.details.silence === 'unreachable') throw error
+      this.warn(error.with({ ...details, ...(error.details.key !== undefined && { key: error.details.key }) }))
+    }
+  }
+
+  /** For a response whose values are useless if it breaks a rule. */
+  expectNoObjection(reply: Field): void {
+    const exchange = this.#exchanges.get(reply.layout)
+    const broken = this.notes.objections.find(({ details }) => details.exchange === exchange && details.isMild !== true)
+    if (broken) throw broken
+  }
+
+  /** Adds the exchange of the fault's field, or else the last one. */
+  locate(fault: Fault): Fault {
+    const { at, exchange } = fault.details
+    if (exchange) return fault
+    return fault.with({ exchange: (at instanceof Field && this.#exchanges.get(at.layout)) || this.lastExchange })
+  }
+
+  /** The body of the next response, if its values can be read and it mirrors its request. */
+  async read(channel: Channel, request: SentRequest, ifSilent?: string): Promise<Field> {
+    return this.judge(await this.#readFrame(channel, request, ifSilent), request)
   }
 
   async judge(frame: Uint8Array, request: SentRequest): Promise<Field> {
-    const { body, exchange, malformed, objections } = await judgeResponse(frame, request, this.own)
-    this.#record(exchange)
-    this.#exchanges.set(body.layout, exchange)
-    if (malformed) throw malformed
-    this.objections.push(...objections)
-    expectThrottle(body, this.warn)
-    return body
+    return this.#accept(await judgeResponse(frame, request, this.own))
   }
 
   async ask(channel: Channel, request: SentRequest, ifSilent?: string): Promise<Field> {
@@ -138,34 +222,103 @@ export class Session {
     return this.read(channel, request, ifSilent)
   }
 
-  /** On a connection of its own, so that a mistake in handling connections fails only its own check. */
-  async call(api: string, body: Body, { version, ifSilent, repeatOn = NOT_READY }: CallOptions = {}): Promise<Field> {
-    const { host, options } = this
-    const deadline = host.now() + options.timeoutMs
+  /** Until the broker has shown that it handles connections well, each call has its own. */
+  async call(api: string, body: Body, options: CallOptions = {}): Promise<Field> {
+    const { repeatOn = NOT_READY, line } = options
+    const host = line ? this.#lingering : this.host
+    const deadline = host.now() + this.options.timeoutMs
     while (true) {
-      const [request, known] = [this.build(api, body, version), this.objections.length]
-      const channel = await this.open()
-      const reply = await this.ask(channel, request, ifSilent).finally(() => channel.close())
-      const isEarly = findField(reply.layout, /^ErrorCode$/, (code) => repeatOn.includes(Number(code))) >= 0
-      if (!isEarly || host.now() > deadline) return reply
-      this.objections.length = known
-      await host.wait(REPEAT_MS)
+      const request = this.build(api, body, options)
+      const judged = await judgeResponse(await this.#exchange(request, options), request, this.own)
+      const reply = judged.body
+      // Kafka ignores a throttled connection for that long.
+      if (reply.get('ThrottleTimeMs').number > 0) this.#idle?.close()
+      const isEarly = findField(reply.layout, /ErrorCode$/, (code) => repeatOn.includes(Number(code))) >= 0
+      if (judged.malformed || !(isEarly || isWithheld(reply))) return this.#accept(judged)
+      const pauseMs = isEarly ? REPEAT_MS : reply.get('ThrottleTimeMs').number
+      if (host.now() + pauseMs > deadline)
+        return isEarly ? this.#accept(judged) : skip('a quota holds back the records')
+      this.#record(judged.exchange)
+      await host.wait(pauseMs)
+    }
+  }
+
+  /** Repeats a request until its response shows what takes the broker a moment. Returns the last response. */
+  async poll<Reply>(ask: () => Promise<Reply>, isDone: (reply: Reply) => boolean, extraMs = 0): Promise<Reply> {
+    const deadline = this.host.now() + this.options.timeoutMs + extraMs
+    while (true) {
+      const reply = await ask()
+      if (isDone(reply) || this.host.now() > deadline) return reply
+      await this.host.wait(REPEAT_MS)
     }
   }
 
   /** For requests that are not the subject of the running check: their faults do not count, and give undefined. */
-  async aside(call: () => Promise<Field>): Promise<Field | undefined> {
-    const { objections, lastExchange } = this
-    this.objections = []
+  async aside<Reply>(call: () => Promise<Reply>): Promise<Reply | undefined> {
+    const { notes, lastExchange } = this
+    this.notes = createNotes()
     try {
       return await call()
     } catch (error) {
       if (error instanceof Halt || !(error instanceof Fault || error instanceof Skip)) throw error
       return undefined
     } finally {
-      this.objections = objections
+      this.notes = notes
       this.lastExchange = lastExchange
     }
+  }
+
+  get #lingering(): CheckHost {
+    return this.host.lingering ?? this.host
+  }
+
+  #expectRunning(): void {
+    if (this.host.isCancelled() && !this.#isTidying) throw new Halt(INTERRUPTED)
+  }
+
+  async #connect(host: CheckHost): Promise<Channel> {
+    this.#expectRunning()
+    return Channel.open(host, this.options.timeoutMs, ({ api, version }) => this.sent.push({ api, version }))
+  }
+
+  #takeIdle(): Channel | undefined {
+    const channel = this.#idle
+    this.#idle = undefined
+    return channel?.isClosed === false ? channel : undefined
+  }
+
+  async #exchange(request: SentRequest, { line, ifSilent }: CallOptions): Promise<Uint8Array> {
+    this.#expectRunning()
+    if (line && line.channel?.isClosed !== false) line.channel = await this.#connect(this.#lingering)
+    const channel = line?.channel ?? this.#takeIdle() ?? (await this.open())
+    try {
+      await channel.send([request])
+      const frame = await this.#readFrame(channel, request, ifSilent)
+      if (line) return frame
+      if (this.sharesConnections && !this.#idle) this.#idle = channel
+      else channel.close()
+      return frame
+    } catch (error) {
+      channel.close()
+      throw error
+    }
+  }
+
+  #readFrame(channel: Channel, request: SentRequest, ifSilent: string | undefined): Promise<Uint8Array> {
+    return channel.readFrame(request, ifSilent).catch(async (error: unknown) => {
+      throw error instanceof Fault && request.apiKey === API.Fetch ? await this.#withOwner(error, request) : error
+    })
+  }
+
+  #accept({ body, exchange, malformed, surplus, objections }: JudgedResponse): Field {
+    this.#record(exchange)
+    this.#exchanges.set(body.layout, exchange)
+    if (malformed) throw malformed
+    this.judgedCount++
+    if (surplus) this.notes.surplus.push(surplus)
+    this.notes.objections.push(...objections)
+    expectThrottle(body, (fault) => this.notes.objections.push(fault.with({ exchange })))
+    return body
   }
 
   async #withOwner(fault: Fault, request: SentRequest): Promise<Fault> {

@@ -1,10 +1,10 @@
 /** Writes to and reads from the topic, and compares each response with the known log. */
 import type { Field } from '../../rules/field.ts'
 import { exists, show } from '../../rules/response/breach.ts'
-import { expectAppended, LATEST } from './expectations/offsets.ts'
+import { expectAppended, LATEST, SERVED } from './expectations/offsets.ts'
 import { expectRecords, type FetchedBatch, listFetched } from './expectations/records.ts'
-import type { BatchOptions, KnownLog, WrittenBatch } from './known-log.ts'
-import { type Causes, expectNumber, expectOk, fail, findPartition, skip, skipIfRefused } from './outcomes.ts'
+import type { BatchOptions, KnownLog, WrittenBatch, WrittenRecord } from './known-log.ts'
+import { type Causes, expectNumber, expectOk, fail, findPartition, hasCode, skip, skipIfRefused } from './outcomes.ts'
 import type { Body } from './requests.ts'
 import type { CallOptions, Session } from './session.ts'
 
@@ -14,11 +14,33 @@ export type Position = readonly [partition: number, offset: number]
 export interface FetchOptions extends CallOptions {
   readonly maxWaitMs?: number
   readonly partitionMaxBytes?: number
+  /** More fields of the body, and of each partition. */
+  readonly fields?: Body
+  readonly partitionFields?: Body
   /** In place of the topic's own. */
   readonly names?: Body
   /** The cause if a record is missing. */
   readonly ifSkipped?: string
 }
+
+export interface ProduceOptions extends CallOptions {
+  readonly acks?: number | undefined
+  readonly transactionalId?: string
+}
+
+export interface ListOptions extends CallOptions {
+  readonly isolationLevel?: number
+  readonly currentLeaderEpoch?: number
+}
+
+/** The batches that most checks read, as counts and acks. No sum of some of the counts equals another's. */
+const SAMPLE = [
+  [3, -1],
+  [7, 1],
+  [5, -1],
+] as const
+/** A gap between timestamps, in which ListOffsets can search. */
+export const SAMPLE_STEP_MS = 2
 
 const UNSUPPORTED_COMPRESSION_TYPE = 76
 /** Long enough for followers to copy a record. */
@@ -30,14 +52,22 @@ export class TopicClient {
   /** The partitions that this broker leads, in order. */
   partitions: readonly number[] = []
   partitionCount = 0
+  /** By partition, if Metadata has them. */
+  readonly leaderEpochs = new Map<number, number>()
+  /** The id of this broker, and the number of brokers. */
+  nodeId: number | undefined
+  nodeCount = 0
   /** Whether this run has created it. */
   isNew = false
   /** How often an offset could not be judged, because another producer's record had taken it. */
   otherProducerCount = 0
+  #sample: WrittenRecord[] = []
 
   constructor(
     private readonly session: Session,
     readonly log: KnownLog,
+    /** Whether later checks can rely on this one. */
+    private readonly works: (id: string) => boolean,
   ) {}
 
   get name(): string {
@@ -48,7 +78,7 @@ export class TopicClient {
     return { name: this.name, topic: this.name, topicId: this.session.topicId }
   }
   get first(): number {
-    return this.partitions[0]!
+    return this.partitions[0] ?? skip('the partitions of the topic are not known')
   }
   get second(): number {
     return this.partitions[1] ?? skip('it needs a topic with two partitions on this broker')
@@ -58,11 +88,31 @@ export class TopicClient {
     return this.log.makeBatch(count, this.session.host.now(), options)
   }
 
-  produceBody(appends: readonly Append[], acks = -1): Body {
+  /** With `isJudged`, each batch must get the offset after the one before. */
+  async writeSample(isJudged: boolean): Promise<void> {
+    this.log.forget()
+    const records = []
+    for (const [count, acks] of SAMPLE) {
+      const shapes = Array.from({ length: count }, (_, i) => ({ delay: i * SAMPLE_STEP_MS }))
+      const batch = await this.makeBatch(count, { shapes })
+      if (!isJudged) this.log.ends.clear()
+      await this.produce([[this.first, batch]], { acks })
+      records.push(...batch.records)
+    }
+    this.#sample = records
+  }
+
+  /** The records of `offsets`. After its allowed failure, they are written again. */
+  async findSample(): Promise<readonly Required<WrittenRecord>[]> {
+    if (!this.#sample[0]?.place) await this.writeSample(false)
+    return this.#sample as Required<WrittenRecord>[]
+  }
+
+  produceBody(appends: readonly Append[], { acks = -1, transactionalId }: ProduceOptions = {}): Body {
     const partitionData = appends.map(([index, { bytes }]) => ({ index, records: bytes }))
     const { timeoutMs } = this.session.options
     return {
-      transactionalId: null,
+      transactionalId: transactionalId ?? null,
       acks,
       timeoutMs: Math.ceil(timeoutMs),
       topicData: [{ ...this.names, partitionData }],
@@ -70,18 +120,18 @@ export class TopicClient {
   }
 
   /** The result for one partition, which is not judged. */
-  async offer(partition: number, batch: WrittenBatch): Promise<Field> {
-    const reply = await this.session.call('Produce', this.produceBody([[partition, batch]]))
+  async offer(partition: number, batch: WrittenBatch, options?: ProduceOptions): Promise<Field> {
+    const reply = await this.session.call('Produce', this.produceBody([[partition, batch]], options), options)
     return findPartition(reply.get('Responses'), partition)
   }
 
   /** Stores batches, and compares each base offset with what was written before. */
-  async produce(appends: readonly Append[], options: CallOptions & { readonly acks?: number } = {}): Promise<void> {
+  async produce(appends: readonly Append[], options: ProduceOptions = {}): Promise<void> {
     const { log } = this
     const ends = appends.map(([partition]) => log.ends.get(partition))
     // They stay unknown if this fails.
     for (const [partition] of appends) log.ends.delete(partition)
-    const reply = await this.session.call('Produce', this.produceBody(appends, options.acks), options)
+    const reply = await this.session.call('Produce', this.produceBody(appends, options), options)
     for (const [i, [partition, batch]] of appends.entries()) {
       const result = findPartition(reply.get('Responses'), partition)
       expectAppended(result, {}, this.session.warn)
@@ -99,13 +149,14 @@ export class TopicClient {
   }
 
   fetchBody(positions: readonly Position[], options: FetchOptions = {}): Body {
-    const { maxWaitMs = 50, partitionMaxBytes = 2 ** 20, names = this.names } = options
+    const { maxWaitMs = 50, partitionMaxBytes = 2 ** 20, names = this.names, fields, partitionFields } = options
     const partitions = positions.map(([partition, offset]) => ({
       partition,
       fetchOffset: BigInt(offset),
       partitionMaxBytes,
+      ...partitionFields,
     }))
-    return { maxWaitMs, minBytes: 1, maxBytes: 2 ** 24, topics: [{ ...names, partitions }] }
+    return { maxWaitMs, minBytes: 1, maxBytes: 2 ** 24, topics: [{ ...names, partitions }], ...fields }
   }
 
   /** The result for one partition, which is not judged. */
@@ -121,11 +172,11 @@ export class TopicClient {
   /** Returns the offset after the records. */
   async expectFetched(result: Field, partition: number, from: number, ifSkipped?: string): Promise<number> {
     const next = expectRecords(result, from, this.log.describe(partition, ifSkipped), this.session.warn)
-    await this.expectEnd(result.get('HighWatermark'), partition)
+    await this.noteEnd(result.get('HighWatermark'), partition)
     const stable = result.get('LastStableOffset')
     const isHeldBack = stable.number >= 0 && stable.number < result.get('HighWatermark').number
-    const isInTransaction = isHeldBack && (await this.peek(partition, stable.number))[0]?.isTransactional === true
-    if (stable.number !== -1 && !isInTransaction) await this.expectEnd(stable, partition)
+    const isInTransaction = isHeldBack && (await this.peek(partition, stable.number))[0]?.transaction !== undefined
+    if (stable.number !== -1 && !isInTransaction) await this.noteEnd(stable, partition)
     return next
   }
 
@@ -137,23 +188,28 @@ export class TopicClient {
     }
   }
 
-  async roundTrip(batch: WrittenBatch, options?: CallOptions): Promise<void> {
+  async roundTrip(batch: WrittenBatch, options: CallOptions = {}): Promise<void> {
     await this.produce([[this.first, batch]], options)
     const { offset } = batch.records[0]!.place!
-    await this.readBack(this.first, offset, offset + batch.records.length - 1)
+    await this.readBack(this.first, offset, offset + batch.records.length - 1, { note: options.note })
   }
 
   /** The result for one partition, which is not judged. */
-  async listOffset(partition: number, timestamp: number, options?: CallOptions): Promise<Field> {
+  async listOffset(partition: number, timestamp: number, options?: ListOptions): Promise<Field> {
     return findPartition((await this.listOffsets([partition], timestamp, options)).get('Topics'), partition)
   }
 
-  listOffsets(indexes: readonly number[], timestamp: number, options?: CallOptions): Promise<Field> {
-    const partitions = indexes.map((partitionIndex) => ({ partitionIndex, timestamp: BigInt(timestamp) }))
+  listOffsets(indexes: readonly number[], timestamp: number, options: ListOptions = {}): Promise<Field> {
+    const { isolationLevel, currentLeaderEpoch } = options
+    const partitions = indexes.map((partitionIndex) => ({
+      partitionIndex,
+      currentLeaderEpoch,
+      timestamp: BigInt(timestamp),
+    }))
     const timeoutMs = Math.ceil(this.session.options.timeoutMs)
     return this.session.call(
       'ListOffsets',
-      { replicaId: -1, topics: [{ name: this.name, partitions }], timeoutMs },
+      { replicaId: -1, isolationLevel, topics: [{ name: this.name, partitions }], timeoutMs },
       options,
     )
   }
@@ -162,13 +218,24 @@ export class TopicClient {
   async findEnd(): Promise<number> {
     const known = this.log.ends.get(this.first)
     if (known !== undefined) return known
-    if (this.session.options.allowsWrites) {
+    if (this.works('offsets')) {
       await this.produce([[this.first, await this.makeBatch(1)]])
       return this.log.ends.get(this.first)!
     }
-    const latest = await this.listOffset(this.first, LATEST)
-    expectOk(latest)
-    return latest.get('Offset').number
+    if (this.works('list-offsets')) {
+      const latest = await this.listOffset(this.first, LATEST)
+      expectOk(latest)
+      return latest.get('Offset').number
+    }
+    const result = await this.fetch(this.first, 0, { partitionMaxBytes: 1, note: 'from offset 0' })
+    if (hasCode(result, 'OFFSET_OUT_OF_RANGE')) skip('offset 0 is not in the log, and ListOffsets cannot be used')
+    expectOk(result, SERVED)
+    return result.get('HighWatermark').number
+  }
+
+  /** For a Fetch response, whose records can be judged whatever it says of the end. */
+  noteEnd(field: Field, partition: number): Promise<void> {
+    return this.session.tolerate(() => this.expectEnd(field, partition), { key: `end ${exists(field) && field.name}` })
   }
 
   async expectEnd(field: Field, partition: number): Promise<void> {
@@ -180,7 +247,7 @@ export class TopicClient {
   async expectOffset(field: Field, partition: number, wanted: number, causes: Causes): Promise<void> {
     const isHigher = exists(field) && field.number > wanted
     const records = isHigher ? (await this.peek(partition, wanted)).flatMap((batch) => batch.records) : []
-    const isOthers = records.some(({ offset, value }) => Number(offset) === wanted && !this.log.isOwn(value))
+    const isOthers = records.some((record) => Number(record.offset) === wanted && !this.log.isOwn(record))
     if (isOthers) this.otherProducerCount++
     else expectNumber(field, wanted, causes)
   }

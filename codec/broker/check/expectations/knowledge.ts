@@ -4,9 +4,12 @@ import type { Field } from '../../../rules/field.ts'
 import { exists, show } from '../../../rules/response/breach.ts'
 import { Fault } from '../outcomes.ts'
 
-export interface KnownRecord {
+export interface RecordContent {
   readonly key: Uint8Array | null
-  readonly value: Uint8Array
+  readonly value: Uint8Array | null
+}
+
+export interface KnownRecord extends RecordContent {
   readonly headers?: readonly RecordHeader[]
   readonly timestamp?: number | undefined
 }
@@ -24,16 +27,18 @@ export interface LogKnowledge {
   readonly minEnd?: number
   /** Why it has them, or what to do if it has not. */
   readonly whyFilled?: string | undefined
+  /** Where the log ends when the request is handled, and what shows that. */
+  readonly end?: { readonly offset: number; readonly source: string } | undefined
   readonly isEmpty?: boolean
   /** Whether it has no transactions, and nobody else writes to it. */
   readonly isQuiet?: boolean
   /** By offset. */
   readonly records?: ReadonlyMap<number, KnownRecord>
-  /** Where the record with this value is, if there is only one. */
-  readonly placeOf?: (value: Uint8Array | null) => RecordPlace | undefined
+  /** Where this record is, if it is there only once. */
+  readonly placeOf?: (record: RecordContent) => RecordPlace | undefined
 }
 
-/** Takes a fault that breaks no client. The expectation goes on if it returns. */
+/** Takes a fault after which the other values can still be judged. The expectation goes on if it returns. */
 export type Warn = (fault: Fault) => void
 
 /** A value that is wrong by a rule. The rule gives no right value away. */

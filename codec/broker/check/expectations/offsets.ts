@@ -11,7 +11,12 @@ const UNIX_SECONDS = { min: 1e9, max: 1e10 }
 
 export const SERVED = served('The request is valid and the partition exists')
 
-export function expectAppended(result: Field, { minEnd = 0 }: LogKnowledge, warn: Warn): void {
+function expectKnownEnd(field: Field, end: LogKnowledge['end']): void {
+  if (end && field.number !== end.offset)
+    throw wrong(field, `${field.name} is ${field.number}, but by ${end.source} it should be ${end.offset}.`)
+}
+
+export function expectAppended(result: Field, { minEnd = 0, end }: LogKnowledge, warn: Warn): void {
   const ifCorrupt = 'The batch is valid. Its CRC is CRC-32C, over the bytes from the attributes to the end.'
   expectOk(result, [[ERROR.CORRUPT_MESSAGE, ifCorrupt], ...SERVED])
   const [time, errors, offset] = [result.get('LogAppendTimeMs'), result.get('RecordErrors'), result.get('BaseOffset')]
@@ -30,14 +35,16 @@ export function expectAppended(result: Field, { minEnd = 0 }: LogKnowledge, warn
     warn(wrong(errors, 'The batch was accepted, so none of its records has an error.', true))
   if (offset.number >= 0 && offset.number < minEnd)
     throw wrong(offset, 'An earlier record is already in the log, so this batch comes after it.')
+  expectKnownEnd(offset, end)
 }
 
 /** For a high watermark, or the latest offset. */
-export function expectLogEnd(field: Field, { minEnd = 0, whyFilled = '', isEmpty }: LogKnowledge): void {
+export function expectLogEnd(field: Field, { minEnd = 0, whyFilled = '', isEmpty, end }: LogKnowledge): void {
   if (isEmpty === true && field.number !== 0)
     throw wrong(field, 'An empty partition starts and ends at the offset that its first record will get.')
   if (field.number >= 0 && field.number < minEnd)
     throw wrong(field, `The log ends too early: each record takes an offset. ${whyFilled}`.trimEnd())
+  expectKnownEnd(field, end)
 }
 
 export function expectPosition(result: Field, timestamp: number, log: LogKnowledge): void {

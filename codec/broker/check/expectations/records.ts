@@ -4,8 +4,8 @@ import { ERROR } from '../../../catalog/api-keys.ts'
 import type { RecordHeader } from '../../../records/value.ts'
 import { listBatches, listRecords, type PlainRecord } from '../../../records/walk-records.ts'
 import type { Field } from '../../../rules/field.ts'
-import { contentOf } from '../../../rules/response/breach.ts'
-import { expectOk, explainInt64, fail, findCause, served } from '../outcomes.ts'
+import { contentOf, exists } from '../../../rules/response/breach.ts'
+import { expectOk, explainInt64, fail, Fault, findCause, served } from '../outcomes.ts'
 import { expectKnownOrUnknown, type KnownRecord, type LogKnowledge, type Warn, wrong } from './knowledge.ts'
 import { expectLogEnd, SERVED } from './offsets.ts'
 
@@ -13,7 +13,8 @@ export interface FetchedBatch {
   /** Its field `baseOffset`. */
   readonly field: Field
   readonly records: readonly PlainRecord[]
-  readonly isTransactional: boolean
+  /** The producer id, if the batch is part of a transaction. */
+  readonly transaction: number | undefined
   readonly isControl: boolean
   readonly byteLength: number
 }
@@ -25,7 +26,7 @@ export function listFetched(result: Field): FetchedBatch[] {
   return batches.map((batch, i) => ({
     field: set.elements[i]?.get('baseOffset') ?? set,
     records: [...listRecords(batch, () => undefined)],
-    isTransactional: batch.transaction !== undefined,
+    transaction: batch.transaction === undefined ? undefined : Number(batch.transaction),
     isControl: batch.isControl,
     byteLength: batch.bytes.length,
   }))
@@ -33,20 +34,54 @@ export function listFetched(result: Field): FetchedBatch[] {
 
 const sameOrNull = (a: Uint8Array | null, b: Uint8Array | null): boolean => (a && b ? sameBytes(a, b) : a === b)
 
-function findChangedPart(
-  actual: PlainRecord,
-  { key, value, headers = [], timestamp }: KnownRecord,
-): string | undefined {
-  if (!sameOrNull(actual.key, key)) return 'key'
-  if (!sameOrNull(actual.value, value)) return 'value'
-  const hasHeader = (wanted: RecordHeader): boolean =>
-    actual.headers.some((header) => header.key === wanted.key && sameOrNull(header.value, wanted.value))
-  if (!headers.every(hasHeader)) return 'headers'
-  return timestamp === undefined || Number(actual.timestamp) === timestamp ? undefined : 'timestamp'
+function describeBytes(bytes: Uint8Array | null): string {
+  if (!bytes) return 'null'
+  return bytes.length === 0 ? 'empty' : `${bytes.length} bytes long`
+}
+
+const sameHeaders = (a: readonly RecordHeader[], b: readonly RecordHeader[]): boolean =>
+  a.length === b.length && a.every(({ key, value }, i) => key === b[i]!.key && sameOrNull(value, b[i]!.value))
+
+/** Each kind of change is one mistake, however many records show it. */
+function findChange(actual: PlainRecord, wanted: KnownRecord, { field }: FetchedBatch): Fault | undefined {
+  const subject = `The record at offset ${actual.offset}`
+  // The records of a compressed batch have no rows.
+  const row = field.parent.elements[Number(actual.offset) - field.number]
+  const placeOf = (name: string): Field => [row?.get(name)].find((one) => one && exists(one)) ?? row ?? field
+  for (const part of ['key', 'value'] as const) {
+    if (sameOrNull(actual[part], wanted[part])) continue
+    const [now, before] = [describeBytes(actual[part]), describeBytes(wanted[part])]
+    const isNullLost = !actual[part]?.length && !wanted[part]?.length
+    return new Fault(`${subject} does not have the ${part} that was produced.`, {
+      at: placeOf(part),
+      key: `record ${part} ${isNullLost}`,
+      cause: isNullLost
+        ? `The ${part} was ${before}, and comes back ${now}. A null ${part} has the length -1, and an empty one 0.`
+        : undefined,
+    })
+  }
+  const { headers = actual.headers, timestamp } = wanted
+  if (!sameHeaders(actual.headers, headers)) {
+    const produced = actual.headers.filter(({ key }) => headers.some((header) => header.key === key))
+    const counts = `It had ${headers.length}, and has ${actual.headers.length}.`
+    const isAddition = sameHeaders(produced, headers)
+    return new Fault(`${subject} does not have the headers that were produced. ${counts}`, {
+      at: placeOf('headers'),
+      key: `record headers ${isAddition}`,
+      cause: isAddition ? undefined : 'Headers keep their order. A key can repeat, and a value can be null or empty.',
+      isMild: isAddition,
+    })
+  }
+  if (timestamp === undefined || Number(actual.timestamp) === timestamp) return undefined
+  return new Fault(`${subject} has the timestamp ${actual.timestamp}, but was produced with ${timestamp}.`, {
+    at: placeOf('timestampDelta'),
+    key: 'record timestamp',
+    cause: 'A record keeps its timestamp, unless the Produce response has a LogAppendTimeMs.',
+  })
 }
 
 function expectPlace(record: PlainRecord, partition: number, { field }: FetchedBatch, log: LogKnowledge): void {
-  const place = log.placeOf?.(record.value)
+  const place = log.placeOf?.(record)
   if (!place) return
   if (place.partition !== partition)
     fail(`Partition ${partition} returns a record that was written to partition ${place.partition}.`, {
@@ -67,7 +102,13 @@ function expectPlace(record: PlainRecord, partition: number, { field }: FetchedB
 const NOT_AT_OFFSET = 'The first batch is not at the offset that the request asks for.'
 
 /** Returns the offset after the records. */
-function expectContent(batches: readonly FetchedBatch[], partition: number, from: number, log: LogKnowledge): number {
+function expectContent(
+  batches: readonly FetchedBatch[],
+  partition: number,
+  from: number,
+  log: LogKnowledge,
+  warn: Warn,
+): number {
   const { records: known, minEnd = 0, whyFilled } = log
   let next = from
   for (const batch of batches)
@@ -83,9 +124,8 @@ function expectContent(batches: readonly FetchedBatch[], partition: number, from
           cause: next === from ? `${NOT_AT_OFFSET} ${whyFilled ?? ''}`.trimEnd() : 'A batch is skipped.',
         })
       const wanted = known?.get(offset)
-      const part = wanted && findChangedPart(record, wanted)
-      if (part !== undefined)
-        fail(`The record at offset ${offset} does not have the ${part} that was produced.`, { at })
+      const change = wanted && findChange(record, wanted, batch)
+      if (change) warn(change)
       next = offset + 1
     }
   return next
@@ -125,7 +165,7 @@ export function expectRecords(result: Field, from: number, log: LogKnowledge, wa
       at: result.get('Records'),
       cause: `The response does not start with a complete batch that has the record. ${whyFilled ?? ''}`.trimEnd(),
     })
-  const next = expectContent(batches, partition, from, log)
+  const next = expectContent(batches, partition, from, log, warn)
   const [start, last] = [first.field.number, Number(first.records.at(-1)!.offset)]
   if (last < from || start < 0) {
     const mistake =

@@ -50,4 +50,6 @@ export function expectMissingTopic(topic: Field, warn: Warn): void {
   expectNotInternal(topic, warn)
 }
 
+export const isLoopback = (host: unknown): boolean => /^(?:localhost|127\.[\d.]+|::1)$/i.test(String(host))
+
 export const hasNextPage = (body: Field): boolean => exists(body.get('NextCursor').get('TopicName'))

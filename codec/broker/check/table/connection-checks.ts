@@ -2,7 +2,7 @@
 import { apiName } from '../../../catalog/api-keys.ts'
 import { isVersionRefusal } from '../../../frame/response-spec.ts'
 import { expectApiList } from '../expectations/api-list.ts'
-import { blame } from '../outcomes.ts'
+import { blame, toGuess } from '../outcomes.ts'
 import { SOFTWARE } from '../session.ts'
 import type { Check } from './check.ts'
 
@@ -31,13 +31,14 @@ export const CONNECTION_CHECKS: readonly Check[] = [
       const reply = await session.call('ApiVersions', SOFTWARE, { version })
       expectApiList(reply, session.warn)
       if (version !== undefined) return
+      session.apiList = reply
       for (const api of reply.get('ApiKeys').elements)
         session.apis.set(apiName(api.get('ApiKey').number), {
           min: api.get('MinVersion').number,
           max: api.get('MaxVersion').number,
         })
       if (session.apiVersionsVersion === 0)
-        session.apiVersionsVersion = Math.max(0, Math.min(3, session.apis.get('ApiVersions')!.max))
+        session.apiVersionsVersion = Math.max(0, Math.min(3, session.apis.get('ApiVersions')?.max ?? 0))
     },
   },
   {
@@ -47,7 +48,8 @@ export const CONNECTION_CHECKS: readonly Check[] = [
     async run({ session }) {
       const channel = await session.open()
       const ifSilent = 'Only the first request of a connection is served. Read in a loop.'
-      for (let i = 0; i < 3; i++) await session.ask(channel, session.buildApiVersions(), ifSilent)
+      for (let i = 0; i < 3; i++)
+        await session.ask(channel, session.buildApiVersions(`as request ${i + 1} of a connection`), ifSilent)
     },
   },
   {
@@ -55,11 +57,13 @@ export const CONNECTION_CHECKS: readonly Check[] = [
     expected: 'A request that arrives in pieces is read whole.',
     after: ['api-versions'],
     async run({ session }) {
-      const [channel, request] = [await session.open(), session.buildApiVersions()]
+      const [channel, request] = [await session.open(), session.buildApiVersions('in four pieces')]
       await channel.send([request], CUTS)
       await session
         .read(channel, request)
-        .catch(blame('One read can return a part of a frame, even of its size. Read until the frame is complete.'))
+        .catch(
+          blame(toGuess('One read has returned a part of a frame, or of its size. Read until the frame is complete.')),
+        )
     },
   },
   {
@@ -70,7 +74,7 @@ export const CONNECTION_CHECKS: readonly Check[] = [
     async run({ session }) {
       const [channel, requests] = [
         await session.open(),
-        [session.buildApiVersions(), session.buildApiVersions(), session.buildApiVersions()],
+        [1, 2, 3].map((n) => session.buildApiVersions(`as request ${n} of three in one write`)),
       ]
       await channel.send(requests)
       for (const request of requests)
@@ -81,13 +85,14 @@ export const CONNECTION_CHECKS: readonly Check[] = [
     id: 'connections',
     expected: 'Several connections are served at the same time.',
     after: ['api-versions'],
-    async run({ session }) {
+    async run({ session, passed }) {
       await session.ask(await session.open(), session.buildApiVersions())
       await session.ask(
         await session.open(),
-        session.buildApiVersions(),
+        session.buildApiVersions('on a second connection'),
         'A second connection waits until the first one closes.',
       )
+      session.sharesConnections = passed.has('same-connection')
     },
   },
 ]

@@ -3,28 +3,54 @@ import { ERROR } from '../../../catalog/api-keys.ts'
 import { BATCH_OFFSETS } from '../../../records/batch-header.ts'
 import { EARLIEST, expectPosition, LATEST } from '../expectations/offsets.ts'
 import { expectNoRecords, listFetched } from '../expectations/records.ts'
-import { expectError, expectNumber, expectOk, fail, Fault, findPartition, skip } from '../outcomes.ts'
+import {
+  expectError,
+  expectExactError,
+  expectNumber,
+  expectOk,
+  fail,
+  Fault,
+  findPartition,
+  Skip,
+  skip,
+} from '../outcomes.ts'
 import { BY_TOPIC_ID, NOT_CREATED } from '../session.ts'
-import type { Append, TopicClient } from '../topic-client.ts'
-import type { Check } from './check.ts'
+import { type Append, SAMPLE_STEP_MS } from '../topic-client.ts'
+import type { Check, Probe } from './check.ts'
+import { UNKNOWN_TOPIC_ID } from './metadata-checks.ts'
 
-/** The counts of the batches that `offsets` writes, with their acks. No sum of some of them equals another's. */
-const BATCHES = [
-  [3, -1],
-  [7, 1],
-  [5, -1],
-] as const
-/** Indexes among the records of these batches. */
+/** Indexes among the records of the sample. */
 const [MID_BATCH, END_OF_BATCH, LAST] = [5, 9, 14]
 const FAR = 1e9
-const GZIP = 1
-const LARGE_VALUE = 300_000
 /** Less than any batch with a record. */
 const TINY_LIMIT = 60
-const UNKNOWN_TOPIC_ID = 'd2lyZXNjb3BlLWNoZWNrLg'
+/** The timestamps with which ListOffsets asks for the newest record (v7), and for the start of the local log (v8). */
+const [MAX_TIMESTAMP, EARLIEST_LOCAL] = [-3, -4]
+/** In the year 2255. */
+const DISTANT_TIME = 9e12
 
-const recordAt = (topic: TopicClient, index: number) => topic.log.recordsOf(topic.first)[index]!
-const offsetAt = (topic: TopicClient, index: number): number => recordAt(topic, index).place!.offset
+const offsetAt = async ({ topic }: Probe, index: number): Promise<number> =>
+  (await topic.findSample())[index]!.place.offset
+
+async function expectFoundByTime({ topic }: Probe, time: number, index: number, version: number): Promise<void> {
+  const { timestamp, place } = (await topic.findSample())[index]!
+  const note =
+    time === MAX_TIMESTAMP
+      ? 'for the newest record'
+      : `for a time ${time < timestamp ? 'between two records' : 'of a record'}`
+  const result = await topic.listOffset(topic.first, time, { version, note })
+  expectOk(result)
+  const field = result.get('Offset')
+  // A record of another producer or run can be elsewhere in the log, and later in time.
+  const isElsewhere = field.number >= 0 && field.number !== place.offset
+  const found = isElsewhere ? (await topic.peek(topic.first, field.number)).flatMap(({ records }) => records) : []
+  const rival = found.find(
+    (one) => Number(one.offset) === field.number && Number(one.timestamp) >= (time < 0 ? timestamp : time),
+  )
+  if (rival && (time === MAX_TIMESTAMP || field.number < place.offset)) return
+  expectNumber(field, place.offset, [[place.base, 'That is the start of the batch, not the record.']])
+  expectNumber(result.get('Timestamp'), timestamp, [[undefined, 'It is the timestamp of the record that was found.']])
+}
 
 function explainLateStart(start: number, end: number): string | undefined {
   if (start === end) return 'Timestamp is ignored.'
@@ -32,12 +58,35 @@ function explainLateStart(start: number, end: number): string | undefined {
 }
 
 /** Whether a check has failed at a field with this name and value. */
-function isFaultAt(error: unknown, name: string, value: number): error is Fault {
+export function isFaultAt(error: unknown, name: string, value: number): error is Fault {
   const at = error instanceof Fault ? error.details.at : undefined
   return at !== undefined && 'number' in at && at.name === name && at.number === value
 }
 
 export const LOG_CHECKS: readonly Check[] = [
+  {
+    id: 'empty-log',
+    expected: 'A log that never had a record starts and ends at 0, and a Fetch from there gets no error.',
+    after: ['topic'],
+    yieldsTo: ['fetch', 'list-offsets', 'log-end'],
+    async run({ session, topic }) {
+      const options = { repeatOn: topic.isNew ? NOT_CREATED : undefined, note: 'for an empty log' }
+      const latest = await topic.listOffset(topic.first, LATEST, options)
+      expectOk(latest)
+      const hasRecords = async (): Promise<boolean> => (await topic.peek(topic.first, 0)).length > 0
+      if (latest.get('Offset').number > 0 && (!topic.isNew || (await hasRecords()))) skip('the log has records')
+      try {
+        expectPosition(latest, LATEST, { isEmpty: true })
+        expectPosition(await topic.listOffset(topic.first, EARLIEST, options), EARLIEST, { isEmpty: true })
+        if (session.apis.has('Fetch'))
+          expectNoRecords(await topic.fetch(topic.first, 0, options), 0, { isEmpty: true }, session.warn)
+      } catch (error) {
+        throw error instanceof Fault && error.details.silence === undefined && (await hasRecords())
+          ? new Skip('the log has records')
+          : error
+      }
+    },
+  },
   {
     id: 'produce',
     expected: 'Produce accepts a batch.',
@@ -55,34 +104,35 @@ export const LOG_CHECKS: readonly Check[] = [
     id: 'offsets',
     expected: 'Produce responds with the offset of the first record, and each record takes one offset.',
     after: ['produce'],
-    async run({ topic }) {
-      topic.log.forget()
-      for (const [count, acks] of BATCHES) await topic.produce([[topic.first, await topic.makeBatch(count)]], { acks })
-    },
+    run: ({ topic }) => topic.writeSample(true),
   },
   {
     id: 'fetch',
     expected: 'Fetch returns the produced records at their offsets, and the high watermark after them.',
     after: ['offsets'],
     api: 'Fetch',
-    run: ({ topic }, version) =>
-      topic.readBack(topic.first, offsetAt(topic, 0), offsetAt(topic, LAST), { version, partitionMaxBytes: 2 ** 16 }),
+    async run(probe, version) {
+      const [{ topic }, from, last] = [probe, await offsetAt(probe, 0), await offsetAt(probe, LAST)]
+      await topic.readBack(topic.first, from, last, { version, partitionMaxBytes: 2 ** 12 })
+    },
   },
   {
     id: 'mid-batch',
     expected: 'A Fetch from the middle of a batch returns that batch.',
     after: ['fetch'],
-    async run({ topic }) {
+    async run(probe) {
+      const { topic } = probe
       const ifSkipped =
         'A batch holds the offsets from baseOffset to baseOffset + lastOffsetDelta. Return the batch that contains the fetch offset.'
       for (const index of [MID_BATCH, END_OF_BATCH])
-        await topic.readBack(topic.first, offsetAt(topic, index), offsetAt(topic, LAST), { ifSkipped })
+        await topic.readBack(topic.first, await offsetAt(probe, index), await offsetAt(probe, LAST), { ifSkipped })
     },
   },
   {
     id: 'list-offsets',
     expected: 'ListOffsets gives the start of the log for -2, and the next offset for -1.',
     after: ['topic'],
+    uses: ['fetch'],
     unless: ['offsets'],
     api: 'ListOffsets',
     async run({ topic, passed }, version) {
@@ -98,6 +148,8 @@ export const LOG_CHECKS: readonly Check[] = [
           cause: explainLateStart(start.number, end.number),
         })
       await topic.expectEnd(end, topic.first)
+      const note = 'with read_committed, the default of librdkafka'
+      expectPosition(await topic.listOffset(topic.first, LATEST, { version, isolationLevel: 1, note }), LATEST, {})
       // Only `produce` has written before it, so no record of others is read.
       const isOwnLog = stored === start.number + 1
       if (isOwnLog && passed.has('fetch'))
@@ -109,15 +161,16 @@ export const LOG_CHECKS: readonly Check[] = [
   {
     id: 'log-end',
     expected: 'A Fetch at the end of the log gets no error and no records, after MaxWaitMs at the latest.',
-    after: ['list-offsets'],
-    afterWrites: ['fetch'],
+    after: ['topic'],
+    uses: ['list-offsets', 'fetch'],
+    unless: ['fetch'],
     api: 'Fetch',
     async run({ session, topic }, version) {
       const end = await topic.findEnd()
       const ifSilent = 'The broker waits for records beyond MaxWaitMs, or fails when there are none.'
       const result = await topic.fetch(topic.first, end, { version, ifSilent })
       expectNoRecords(result, end, {}, session.warn)
-      await topic.expectEnd(result.get('HighWatermark'), topic.first)
+      await topic.noteEnd(result.get('HighWatermark'), topic.first)
     },
   },
   {
@@ -126,17 +179,15 @@ export const LOG_CHECKS: readonly Check[] = [
     after: ['log-end'],
     async run({ topic }) {
       const result = await topic.fetch(topic.first, (await topic.findEnd()) + FAR)
-      expectError(result, 'OFFSET_OUT_OF_RANGE', [
-        [0, 'Without the error, a consumer never resets its offset, and waits for ever.'],
-      ])
+      expectExactError(result, 'OFFSET_OUT_OF_RANGE', 'Without exactly this error, a consumer never resets its offset.')
     },
   },
   {
     id: 'max-bytes',
     expected: 'The first batch comes whole even if it exceeds PartitionMaxBytes, and no further one follows.',
     after: ['fetch'],
-    async run({ topic }) {
-      const from = offsetAt(topic, 0)
+    async run(probe) {
+      const [{ topic }, from] = [probe, await offsetAt(probe, 0)]
       const result = await topic.fetch(topic.first, from, { partitionMaxBytes: TINY_LIMIT })
       await topic.expectFetched(
         result,
@@ -154,58 +205,37 @@ export const LOG_CHECKS: readonly Check[] = [
   },
   {
     id: 'timestamp',
-    expected: 'ListOffsets with a timestamp gives the first offset at or after that time.',
+    expected: 'ListOffsets with a timestamp gives the first record at or after that time, or -1 if there is none.',
     after: ['list-offsets', 'offsets'],
     unless: ['fetch'],
     isMild: true,
-    async run({ topic }) {
+    api: 'ListOffsets',
+    async run(probe, version = probe.session.versionOf('ListOffsets')) {
+      const { topic, usable } = probe
       if (topic.log.hasAppendTime) skip('the topic has LogAppendTime')
-      const { timestamp, place } = recordAt(topic, MID_BATCH)
-      const result = await topic.listOffset(topic.first, timestamp)
-      expectOk(result)
-      const field = result.get('Offset')
-      // A record of another producer can be earlier in the log, and later in time.
-      const isEarlier = field.number >= 0 && field.number < place!.offset
-      const earlier = isEarlier ? (await topic.peek(topic.first, field.number)).flatMap(({ records }) => records) : []
-      if (earlier.some((one) => Number(one.offset) === field.number && Number(one.timestamp) >= timestamp)) return
-      expectNumber(field, place!.offset, [[place!.base, 'That is the start of the batch, not the record.']])
-    },
-  },
-  {
-    id: 'null-key',
-    expected: 'A record without a key comes back without one.',
-    after: ['fetch'],
-    async run({ topic }) {
-      await topic.roundTrip(await topic.makeBatch(2, { hasKeys: false })).catch((error: unknown) => {
-        if (isFaultAt(error, 'ErrorCode', ERROR.INVALID_RECORD))
-          skip('the topic refuses records without a key, as a compacted topic does')
-        throw error
-      })
-    },
-  },
-  {
-    id: 'large',
-    expected: 'A record of 300 kB comes back whole.',
-    after: ['fetch', 'split'],
-    async run({ topic }) {
-      const ifSilent = 'The frame is larger than a buffer or a limit of the broker, such as socket.request.max.bytes.'
-      await topic.roundTrip(await topic.makeBatch(1, { valueLength: LARGE_VALUE }), { ifSilent })
-    },
-  },
-  {
-    id: 'compressed',
-    expected: 'The records of a batch with gzip take their offsets, and come back.',
-    after: ['fetch'],
-    async run({ topic }) {
-      await topic.findEnd()
-      await topic.roundTrip(await topic.makeBatch(6, { attributes: GZIP, valueLength: 80 }))
-      await topic.produce([[topic.first, await topic.makeBatch(1)]])
+      const sample = await topic.findSample()
+      await expectFoundByTime(probe, sample[MID_BATCH]!.timestamp, MID_BATCH, version)
+      await expectFoundByTime(probe, sample[MID_BATCH]!.timestamp - SAMPLE_STEP_MS / 2, MID_BATCH, version)
+      const none = await topic.listOffset(topic.first, DISTANT_TIME, { version, note: 'for a time after all records' })
+      expectOk(none)
+      expectNumber(none.get('Offset'), -1, [
+        [undefined, 'No record is that late. Clients then go to the end by themselves.'],
+      ])
+      const all = await topic.listOffset(topic.first, 0, { version, note: 'for a time before all records' })
+      expectOk(all)
+      const start = all.get('Offset')
+      if (start.number < 0 || start.number > sample[0]!.place.offset)
+        fail(`Offset is ${start.number}, but should be that of the first record.`, { at: start })
+      // When it is repeated, the sample is no longer the newest.
+      if (version >= 7 && !usable.has('timestamp')) await expectFoundByTime(probe, MAX_TIMESTAMP, LAST, version)
+      if (version >= 8) expectPosition(await topic.listOffset(topic.first, EARLIEST_LOCAL, { version }), EARLIEST, {})
     },
   },
   {
     id: 'partitions',
     expected: 'Each partition has its own log and offsets, also within one request.',
     after: ['fetch'],
+    uses: ['list-offsets'],
     async run({ session, topic, passed }) {
       const { first, second } = topic
       const end = await topic.findEnd()
@@ -227,6 +257,12 @@ export const LOG_CHECKS: readonly Check[] = [
         if (listFetched(result).length > 0) await topic.expectFetched(result, partition, offset)
         else await topic.readBack(partition, offset, offset)
       }
+      const ends = [[first, await topic.findEnd()], positions[1]!] as const
+      const note = 'for a partition at its end, and one with records'
+      const mixed = await session.call('Fetch', topic.fetchBody(ends), { note })
+      const isEmpty = (partition: number): boolean =>
+        listFetched(findPartition(mixed.get('Responses'), partition)).length === 0
+      if (isEmpty(first)) await topic.expectFetched(findPartition(mixed.get('Responses'), second), ...positions[1]!)
       if (!passed.has('list-offsets')) return
       const latest = (await topic.listOffsets([first, second], LATEST)).get('Topics')
       for (const partition of [first, second]) {
@@ -241,15 +277,25 @@ export const LOG_CHECKS: readonly Check[] = [
     expected: 'A partition or topic that does not exist gets an error of its own.',
     after: ['log-end'],
     unless: ['partitions'],
-    async run({ session, topic, passed, missingTopic }) {
+    async run({ session, topic, passed, madeUpName }) {
       const index = topic.partitionCount + 1000
       const [unknown, ifNone] = ['UNKNOWN_TOPIC_OR_PARTITION', [[0, 'Metadata does not list it.']]] as const
       expectError(await topic.fetch(index, 0), unknown, ifNone)
       if (passed.has('list-offsets')) expectError(await topic.listOffset(index, LATEST), unknown, ifNone)
       if (passed.has('produce')) expectError(await topic.offer(index, await topic.makeBatch(1)), unknown, ifNone)
       const isById = session.versionOf('Fetch') >= BY_TOPIC_ID.Fetch!
-      const result = await topic.fetch(0, 0, { names: { topic: missingTopic, topicId: UNKNOWN_TOPIC_ID } })
+      const result = await topic.fetch(0, 0, { names: { topic: madeUpName, topicId: UNKNOWN_TOPIC_ID } })
       expectError(result, isById ? 'UNKNOWN_TOPIC_ID' : unknown, ifNone)
+      const positions = [
+        [index, 0],
+        [topic.first, await topic.findEnd()],
+      ] as const
+      const reply = await session.call('Fetch', topic.fetchBody(positions), {
+        note: 'for an unknown and a known partition',
+      })
+      expectOk(findPartition(reply.get('Responses'), topic.first), [
+        [undefined, 'The error of one partition does not affect another.'],
+      ])
     },
   },
 ]
@@ -265,6 +311,6 @@ export const CORRUPT_CHECK: Check = {
     batch.bytes[BATCH_OFFSETS.crc]! ^= 1
     const ifNone =
       'The CRC is not verified. The topic now has a corrupt batch: reset the topic before you use a consumer.'
-    expectError(await topic.offer(topic.first, batch), 'CORRUPT_MESSAGE', [[0, ifNone]])
+    expectError(await topic.offer(topic.first, batch, { note: 'with a wrong CRC' }), 'CORRUPT_MESSAGE', [[0, ifNone]])
   },
 }

@@ -11,10 +11,11 @@ import {
   expectTopic,
   expectTopicId,
   hasNextPage,
+  isLoopback,
 } from '../expectations/topics.ts'
-import { blame, expectOk, fail, findElement, skip } from '../outcomes.ts'
+import { blame, expectOk, expectText, fail, Fault, findElement, skip, toGuess } from '../outcomes.ts'
 import type { Body } from '../requests.ts'
-import { NOT_CREATED, type Session } from '../session.ts'
+import { BY_TOPIC_ID, type CallOptions, NOT_CREATED, type Session } from '../session.ts'
 import type { Check, Probe } from './check.ts'
 
 /** Before it, a request that names a topic can create it. */
@@ -26,9 +27,14 @@ const LISTENER_NOT_FOUND = 72
 const NO_LEADER: readonly number[] = [ERROR.LEADER_NOT_AVAILABLE, LISTENER_NOT_FOUND]
 /** Longer than 127 bytes, so that its compact length takes two. */
 const LONG_NAME = 200
+export const UNKNOWN_TOPIC_ID = 'd2lyZXNjb3BlLWNoZWNrLg'
+/** From this version of CreateTopics on, -1 asks for the broker's default. */
+export const FIRST_WITH_DEFAULTS = 4
+/** So that this broker leads two. */
+const PARTITIONS_PER_BROKER = 2
 
 /** Asks for these topics, or for all where the version could create them. */
-function metadataBody(version: number, names?: readonly string[]): Body {
+export function metadataBody(version: number, names?: readonly string[]): Body {
   const all = version === 0 ? [] : null
   const isHarmless = version >= FIRST_HARMLESS_VERSION || names?.length === 0
   return { topics: names && isHarmless ? names.map((name) => ({ name })) : all, allowAutoTopicCreation: false }
@@ -46,8 +52,6 @@ const expectListed = (reply: Field, name: string): Field =>
   findTopic(reply, name) ??
   fail(`The topic ${quotedText(name)} is missing from the response.`, { at: reply.get('Topics') })
 
-const isLoopback = (host: unknown): boolean => /^(?:localhost|127\.[\d.]+|::1)$/i.test(String(host))
-
 export const addressOf = (node: Field): string =>
   visibleText(`${node.get('Host').value as string}:${node.get('Port').number}`)
 
@@ -58,8 +62,30 @@ export function isReachedNode({ options: { host, port } }: Session, node: Field)
   return isSameHost && node.get('Port').number === port
 }
 
-/** Creates the topic if the run writes, and the broker does that on demand. Some courses have no Metadata. */
-async function describeTopic({ session, topic }: Probe): Promise<Field> {
+/** The result for the topic, which is not judged. */
+export async function askToCreate(
+  session: Session,
+  topic: Body,
+  validateOnly: boolean,
+  options?: CallOptions,
+): Promise<Field> {
+  const body = { topics: [topic], timeoutMs: Math.ceil(session.options.timeoutMs), validateOnly }
+  const results = (await session.call('CreateTopics', body, options)).get('Topics')
+  return results.elements[0] ?? fail('Topics is empty.', { at: results })
+}
+
+/** Whether CreateTopics has created it. `create-topics` judges that API. */
+async function createTopic({ session, topic }: Probe, numPartitions: number): Promise<boolean> {
+  const result = await session.aside(() => {
+    const replicationFactor = session.versionOf('CreateTopics') >= FIRST_WITH_DEFAULTS ? -1 : 1
+    return askToCreate(session, { name: topic.name, numPartitions, replicationFactor }, false)
+  })
+  return result?.get('ErrorCode').number === 0
+}
+
+/** Creates the topic if the run writes: with CreateTopics, or else on demand. Some courses have no Metadata. */
+async function describeTopic(probe: Probe): Promise<Field> {
+  const { session, topic } = probe
   const { name } = topic
   if (!session.apis.has('Metadata') && session.apis.has('DescribeTopicPartitions'))
     return session.call('DescribeTopicPartitions', { topics: [{ name }] })
@@ -68,7 +94,19 @@ async function describeTopic({ session, topic }: Probe): Promise<Field> {
   const reply = await (session.versionOf('Metadata') >= FIRST_HARMLESS_VERSION ? ask(false) : askMetadata(session))
   if (!session.options.allowsWrites || !isUnknown(findTopic(reply, name))) return reply
   topic.isNew = true
-  return ask(true, NOT_CREATED)
+  const count = PARTITIONS_PER_BROKER * Math.max(1, reply.get('Brokers').elements.length)
+  if (!(await createTopic(probe, count))) return ask(true, NOT_CREATED)
+  const created = await ask(false, NOT_CREATED)
+  const described = expectListed(created, name)
+  expectOk(described, [[ERROR.UNKNOWN_TOPIC_OR_PARTITION, 'CreateTopics has responded that it created the topic.']])
+  const partitions = described.get('Partitions')
+  if (partitions.elements.length !== count)
+    session.warn(
+      new Fault(`The topic has ${partitions.elements.length} partitions, but CreateTopics asked for ${count}.`, {
+        at: partitions,
+      }),
+    )
+  return created
 }
 
 const isUnknown = (topic: Field | undefined): boolean =>
@@ -100,6 +138,14 @@ function expectSameId(session: Session, topic: Field): void {
     })
 }
 
+function expectPartitionCount(topic: Field, count: number): void {
+  const partitions = topic.get('Partitions')
+  if (partitions.elements.length !== count)
+    fail(`The topic has ${partitions.elements.length} partitions, but had ${count} in Metadata before.`, {
+      at: partitions,
+    })
+}
+
 export const METADATA_CHECKS: readonly Check[] = [
   {
     id: 'topic',
@@ -119,14 +165,17 @@ export const METADATA_CHECKS: readonly Check[] = [
       for (const partition of partitions)
         if (!NO_LEADER.includes(partition.get('ErrorCode').number)) expectLedPartition(partition, session.warn)
       const led = partitions.filter((one) => one.get('ErrorCode').number === 0)
-      const broken = session.objections.find(({ details }) => details.isMild !== true)
-      if (broken) throw broken
+      session.expectNoObjection(reply)
       if (led.length === 0) skip('no partition of the topic has a leader on this listener')
       const id = described.get('TopicId').value
       if (typeof id === 'string' && id !== ZERO_UUID) session.topicId = id
       const nodes = reply.get('Brokers')
       topic.partitionCount = partitions.length
       topic.partitions = await listOwnPartitions(probe, nodes.elements, led)
+      topic.nodeCount = nodes.elements.length
+      topic.nodeId = led.find((one) => indexOf(one) === topic.partitions[0])?.get('LeaderId').number
+      for (const one of led)
+        if (one.get('LeaderEpoch').number >= 0) topic.leaderEpochs.set(indexOf(one), one.get('LeaderEpoch').number)
       if (topic.partitions.length > 0) return
       const leader = findElement(nodes, 'NodeId', led[0]!.get('LeaderId').value)!
       skip(
@@ -138,19 +187,64 @@ export const METADATA_CHECKS: readonly Check[] = [
     id: 'metadata',
     expected: 'Metadata for all topics lists them, with stable ids.',
     after: ['api-versions'],
+    uses: ['topic'],
     unless: ['topic'],
     api: 'Metadata',
-    async run({ session, topic, passed }, version) {
+    async run({ session, topic, usable }, version = session.versionOf('Metadata')) {
       const reply = await askMetadata(session, undefined, version)
       expectOk(reply)
-      if (!passed.has('topic')) return
-      const listed = findTopic(reply, topic.name)
-      if (!listed)
-        fail(`The topic ${quotedText(topic.name)} is missing.`, {
-          at: reply.get('Topics'),
-          cause: `${reply.version === 0 ? 'In v0, an empty array' : 'A null array'} asks for all topics.`,
+      if (!usable.has('topic') || topic.partitionCount === 0) return
+      await session.tolerate(() => {
+        const listed = findTopic(reply, topic.name)
+        if (!listed)
+          fail(`The topic ${quotedText(topic.name)} is missing.`, {
+            at: reply.get('Topics'),
+            expected: `${version === 0 ? 'In v0, an empty array' : 'A null array'} asks for all topics, with or without records.`,
+          })
+        expectSameId(session, listed)
+        expectPartitionCount(listed, topic.partitionCount)
+      })
+    },
+  },
+  {
+    id: 'no-topics',
+    expected: 'From v1 on, an empty array asks for no topics. Clients use that to find the brokers.',
+    after: ['metadata'],
+    isMild: true,
+    async run({ session }) {
+      session.require('Metadata', 1)
+      const topics = (await askMetadata(session, [])).get('Topics')
+      if (topics.elements.length > 0)
+        fail('Topics is not empty.', {
+          at: topics,
+          cause: toGuess('An empty array is read as null, which asks for all topics.'),
         })
-      expectSameId(session, listed)
+    },
+  },
+  {
+    id: 'topic-id',
+    expected: 'If Produce or Fetch name topics by id, Metadata gives the topic an id, and finds it by that id.',
+    after: ['topic', 'metadata'],
+    async run({ session, topic }) {
+      const byId = ['Produce', 'Fetch'].find((api) => (session.apis.get(api)?.max ?? 0) >= BY_TOPIC_ID[api]!)
+      if (byId === undefined) skip('neither Produce nor Fetch is advertised with topic ids')
+      const described = expectListed(await askMetadata(session, [topic.name]), topic.name)
+      const topicId = described.get('TopicId').value ?? ZERO_UUID
+      if (topicId === ZERO_UUID)
+        fail(`The topic has no id, but ${byId} v${BY_TOPIC_ID[byId]!} is advertised.`, {
+          at: exists(described.get('TopicId')) ? described.get('TopicId') : described,
+          cause:
+            byId === 'Produce'
+              ? 'The Java producer then sends v13 with an id of zeros, and no name.'
+              : 'Clients must fall back to v12.',
+          isMild: byId !== 'Produce',
+        })
+      if (session.versionOf('Metadata') < 12) return
+      const body = { topics: [{ topicId, name: null }], allowAutoTopicCreation: false }
+      const topics = (await session.call('Metadata', body, { note: 'for a topic by its id' })).get('Topics')
+      const found = findElement(topics, 'TopicId', topicId) ?? fail('The topic is missing.', { at: topics })
+      expectOk(found)
+      expectText(found.get('Name'), topic.name)
     },
   },
   {
@@ -178,12 +272,17 @@ export const METADATA_CHECKS: readonly Check[] = [
     id: 'client-id',
     expected: 'The client id of a request can be null, empty, long or not ASCII.',
     after: ['metadata'],
-    async run({ session, topic, passed, missingTopic }) {
+    async run({ session, topic, passed, madeUpName }) {
       const version = session.versionOf('Metadata')
-      const body = metadataBody(version, [passed.has('topic') ? topic.name : missingTopic])
+      const body = metadataBody(version, [passed.has('topic') ? topic.name : madeUpName])
       const ask = async (clientId: string | null): Promise<void> => {
-        const channel = await session.open()
-        await session.ask(channel, session.build('Metadata', body, version, clientId)).finally(() => channel.close())
+        const [channel, note] = [
+          await session.open(),
+          `with the client id ${clientId === null ? 'null' : quotedText(clientId, 12)}`,
+        ]
+        await session
+          .ask(channel, session.build('Metadata', body, { version, clientId, note }))
+          .finally(() => channel.close())
       }
       const differs = 'The request differs from one that passed only in its client id, which'
       await ask('wirescope')
@@ -197,15 +296,15 @@ export const METADATA_CHECKS: readonly Check[] = [
     expected: 'Metadata lists each unknown topic with UNKNOWN_TOPIC_OR_PARTITION, and does not create it.',
     after: ['metadata'],
     unless: ['client-id'],
-    async run({ session, missingTopic }) {
+    async run({ session, madeUpName }) {
       if (session.versionOf('Metadata') < FIRST_HARMLESS_VERSION) skip('before v4, Metadata can create the topic')
-      const long = missingTopic.padEnd(LONG_NAME, 'x')
+      const long = madeUpName.padEnd(LONG_NAME, 'x')
       const expectUnknown = async (names: readonly string[]): Promise<void> => {
         const reply = await askMetadata(session, names)
         for (const name of names) expectMissingTopic(expectListed(reply, name), session.warn)
       }
-      await expectUnknown([missingTopic])
-      await expectUnknown([missingTopic, `${missingTopic}-2`]).catch(
+      await expectUnknown([madeUpName])
+      await expectUnknown([madeUpName, `${madeUpName}-2`]).catch(
         blame('It differs from a passed request only in a second topic.'),
       )
       await expectUnknown([long]).catch(blame(`It differs from a passed request only in a name of ${LONG_NAME} bytes.`))
@@ -217,8 +316,8 @@ export const METADATA_CHECKS: readonly Check[] = [
     after: ['topic'],
     unless: ['unknown-topic'],
     api: 'DescribeTopicPartitions',
-    async run({ session, topic, missingTopic }, version) {
-      const topics = [{ name: topic.name }, { name: missingTopic }]
+    async run({ session, topic, madeUpName }, version) {
+      const topics = [{ name: topic.name }, { name: madeUpName }]
       const reply = await session.call('DescribeTopicPartitions', { topics }, { version, repeatOn: [] })
       const isPaged = hasNextPage(reply)
       if (isPaged && !findTopic(reply, topic.name)) skip('the topic is not on the first page')
@@ -228,12 +327,8 @@ export const METADATA_CHECKS: readonly Check[] = [
       expectSameId(session, described)
       session.topicId ??= described.get('TopicId').value as string
       if (isPaged) return
-      const partitions = described.get('Partitions')
-      if (partitions.elements.length !== topic.partitionCount)
-        fail(`The response has ${partitions.elements.length} partitions, and Metadata ${topic.partitionCount}.`, {
-          at: partitions,
-        })
-      expectMissingTopic(expectListed(reply, missingTopic), session.warn)
+      expectPartitionCount(described, topic.partitionCount)
+      expectMissingTopic(expectListed(reply, madeUpName), session.warn)
     },
   },
 ]

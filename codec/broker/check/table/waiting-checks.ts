@@ -1,7 +1,7 @@
 /** Requests whose response comes late, or never. */
 import { listFetched } from '../expectations/records.ts'
 import type { WrittenBatch } from '../known-log.ts'
-import { expectOk, fail, skip } from '../outcomes.ts'
+import { expectOk, fail, skip, toGuess } from '../outcomes.ts'
 import { OTHER_PRODUCER, REPLICATION_MS } from '../topic-client.ts'
 import type { Check, Probe } from './check.ts'
 
@@ -23,10 +23,12 @@ async function expectWaking({ session, topic }: Probe): Promise<void> {
   await host.wait(PAUSE_MS)
   await topic.produce([[topic.first, batch]])
   const wasBlocked = host.now() >= deadline
-  await session.read(channel, request)
-  if (host.now() >= deadline)
+  const reply = await session.read(channel, request)
+  if (host.now() >= deadline && !(reply.get('ThrottleTimeMs').number > 0))
     fail('The Fetch waited for all of MaxWaitMs, although a record was produced.', {
-      cause: wasBlocked ? 'A waiting Fetch blocks the other connections.' : 'An append does not wake a waiting Fetch.',
+      cause: toGuess(
+        wasBlocked ? 'A waiting Fetch blocks the other connections.' : 'An append does not wake a waiting Fetch.',
+      ),
     })
 }
 
@@ -41,7 +43,7 @@ async function findStored(
     const result = await topic.fetch(topic.first, next, { maxWaitMs: REPLICATION_MS })
     expectOk(result)
     const records = listFetched(result).flatMap((batch) => batch.records)
-    const found = records.find(({ value }) => topic.log.find(value) === first)
+    const found = records.find((record) => topic.log.find(record) === first)
     if (found) return Number(found.offset)
     const last = Number(records.at(-1)?.offset ?? -1)
     if (last < next) break
@@ -59,7 +61,10 @@ export const WAITING_CHECKS: readonly Check[] = [
     after: ['log-end', 'joined'],
     async run({ session, topic }) {
       const body = topic.fetchBody([[topic.first, await topic.findEnd()]], { maxWaitMs: SHORT_WAIT_MS })
-      const [channel, requests] = [await session.open(), [session.build('Fetch', body), session.buildApiVersions()]]
+      const [channel, requests] = [
+        await session.open(),
+        [session.build('Fetch', body), session.buildApiVersions('behind a Fetch that waits')],
+      ]
       await channel.send(requests)
       for (const request of requests) await session.read(channel, request)
     },
@@ -68,6 +73,7 @@ export const WAITING_CHECKS: readonly Check[] = [
     id: 'long-poll',
     expected: 'A Fetch without records waits for MaxWaitMs, and ends early when records arrive.',
     after: ['log-end', 'connections'],
+    uses: ['offsets'],
     isMild: true,
     async run(probe) {
       const { session, topic } = probe
@@ -77,9 +83,12 @@ export const WAITING_CHECKS: readonly Check[] = [
       if (result.get('HighWatermark').number > end) skip(OTHER_PRODUCER)
       if (waited < SHORT_WAIT_MS * 0.75)
         fail(`The empty response came after ${waited} of ${SHORT_WAIT_MS} ms.`, {
-          cause: 'MaxWaitMs is ignored, so an idle consumer fetches in a busy loop.',
+          cause:
+            waited < SHORT_WAIT_MS / 4
+              ? toGuess('MaxWaitMs is ignored, so an idle consumer fetches in a busy loop.')
+              : undefined,
         })
-      if (session.options.allowsWrites) await expectWaking(probe)
+      if (probe.usable.has('offsets')) await expectWaking(probe)
     },
   },
   {
@@ -90,8 +99,8 @@ export const WAITING_CHECKS: readonly Check[] = [
       const { session, topic } = probe
       const [end, batch] = [await topic.findEnd(), await topic.makeBatch(2)]
       const [acks0Request, next] = [
-        session.build('Produce', topic.produceBody([[topic.first, batch]], 0)),
-        session.buildApiVersions(),
+        session.build('Produce', topic.produceBody([[topic.first, batch]], { acks: 0 })),
+        session.buildApiVersions('after Produce with Acks 0'),
       ]
       topic.log.ends.delete(topic.first)
       const channel = await session.open()

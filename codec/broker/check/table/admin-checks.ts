@@ -1,0 +1,163 @@
+/** What an admin client asks first: CreateTopics, DescribeConfigs and DescribeCluster. */
+import type { Field } from '../../../rules/field.ts'
+import { exists, show } from '../../../rules/response/breach.ts'
+import { expectError, expectExactError, expectOk, expectText, fail, findElement, hasCode, skip } from '../outcomes.ts'
+import type { Body } from '../requests.ts'
+import type { CallOptions, Session } from '../session.ts'
+import type { Check, Probe } from './check.ts'
+import { addressOf, askMetadata, askToCreate, FIRST_WITH_DEFAULTS } from './metadata-checks.ts'
+
+const RESOURCE_TYPES = { topic: 2, broker: 4 }
+/** The time for a topic that was wrongly created to show. */
+const PAUSE_MS = 100
+const EXISTS = 'An application that creates its topics at each start goes on only after this error.'
+
+async function describeConfigs(
+  session: Session,
+  resource: Body,
+  options: CallOptions & { readonly fields?: Body } = {},
+): Promise<Field> {
+  const resources = [{ resourceType: RESOURCE_TYPES.topic, configurationKeys: null, ...resource }]
+  const results = (await session.call('DescribeConfigs', { resources, ...options.fields }, options)).get('Results')
+  return results.elements[0] ?? fail('Results is empty.', { at: results })
+}
+
+const findConfig = (result: Field, name: string): Field | undefined => findElement(result.get('Configs'), 'Name', name)
+
+/** A cluster can be smaller than its own default. */
+async function lacksBrokers({ session, topic }: Probe): Promise<boolean> {
+  const key = 'default.replication.factor'
+  const resource = { resourceType: RESOURCE_TYPES.broker, resourceName: String(topic.nodeId), configurationKeys: [key] }
+  const result = await session.aside(() => describeConfigs(session, resource))
+  if (!result) return false
+  return (
+    hasCode(result, 'CLUSTER_AUTHORIZATION_FAILED') ||
+    Number(findConfig(result, key)?.get('Value').value) > topic.nodeCount
+  )
+}
+
+/** All requests name the same topic, so a broker that ignores ValidateOnly gets only one. */
+function validate({ session, madeUpName }: Probe, fields: Body, options: CallOptions): Promise<Field> {
+  return askToCreate(
+    session,
+    { name: `${madeUpName}-new`, numPartitions: 1, replicationFactor: 1, ...fields },
+    true,
+    options,
+  )
+}
+
+export const ADMIN_CHECKS: readonly Check[] = [
+  {
+    id: 'validate-only',
+    expected: 'CreateTopics with ValidateOnly accepts a valid topic, and does not create it.',
+    after: ['topic'],
+    needs: 'writes',
+    async run(probe) {
+      probe.session.require('CreateTopics', 1)
+      expectOk(await validate(probe, {}, { note: 'for a new topic' }))
+      await probe.session.host.wait(PAUSE_MS)
+      expectOk(await validate(probe, {}, { note: 'for the same topic again' }), [
+        [36, `ValidateOnly is ignored. Delete the topic “${probe.madeUpName}-new”.`],
+      ])
+    },
+  },
+  {
+    id: 'create-topics',
+    expected: 'CreateTopics takes -1 for the broker’s defaults, and refuses a topic that exists or has no partitions.',
+    after: ['validate-only'],
+    api: 'CreateTopics',
+    async run(probe, version = probe.session.versionOf('CreateTopics')) {
+      const { session, topic, passed } = probe
+      if (version === 0) skip('v0 has no ValidateOnly')
+      const ask = (fields: Body, note: string): Promise<Field> => validate(probe, fields, { version, note })
+      await session.tolerate(async () =>
+        expectExactError(await ask({ name: topic.name }, 'for a topic that exists'), 'TOPIC_ALREADY_EXISTS', EXISTS),
+      )
+      // Otherwise the made-up topic exists by now.
+      if (!passed.has('validate-only')) return
+      expectOk(await ask({ numPartitions: 3, configs: [{ name: 'retention.ms', value: '3600000' }] }, 'with a config'))
+      if (version >= FIRST_WITH_DEFAULTS) {
+        const cause = 'From v4 on, -1 asks for the broker’s default (KIP-464).'
+        expectOk(await ask({ numPartitions: -1 }, 'with the default number of partitions'), [[undefined, cause]])
+        const result = await ask({ numPartitions: -1, replicationFactor: -1 }, 'with both defaults')
+        if (hasCode(result, 'INVALID_REPLICATION_FACTOR') && !(await lacksBrokers(probe)))
+          fail('ErrorCode is 38 (INVALID_REPLICATION_FACTOR), but should be 0 (no error).', {
+            at: result.get('ErrorCode'),
+            cause,
+          })
+        expectOk(result, [[undefined, cause]])
+      }
+      await session.tolerate(
+        async () => expectError(await ask({ numPartitions: 0 }, 'with no partitions'), 'INVALID_PARTITIONS', []),
+        { isMild: true, key: 'no partitions' },
+      )
+    },
+  },
+  {
+    id: 'configs',
+    expected: 'DescribeConfigs gives all configs of a topic, or the named ones, and an error for an unknown topic.',
+    after: ['topic'],
+    api: 'DescribeConfigs',
+    async run({ session, topic, madeUpName }, version) {
+      const resourceName = topic.name
+      const fields = { includeSynonyms: true, includeDocumentation: true }
+      const all = await describeConfigs(session, { resourceName }, { version, note: 'for all configs of the topic' })
+      expectOk(all)
+      const name = all.get('Configs').elements[0]?.get('Name').value as string | undefined
+      if (name === undefined)
+        fail('Configs is empty.', {
+          at: all.get('Configs'),
+          cause: 'A null array of keys asks for all configs, with their defaults.',
+        })
+      const type = findConfig(all, 'message.timestamp.type')?.get('Value')
+      if (type?.value === 'CreateTime' && topic.log.hasAppendTime)
+        fail('The topic has CreateTime, but Produce has responded with a LogAppendTimeMs.', {
+          at: type,
+          cause: 'With CreateTime, LogAppendTimeMs is -1. Otherwise the producer reports it as the record’s timestamp.',
+        })
+      const one = await describeConfigs(
+        session,
+        { resourceName, configurationKeys: [name] },
+        { version, fields, note: 'for one config' },
+      )
+      expectOk(one)
+      if (!findConfig(one, name)) fail(`The config “${name}” is missing.`, { at: one.get('Configs') })
+      const unknown = await describeConfigs(
+        session,
+        { resourceName: madeUpName },
+        { version, note: 'for an unknown topic' },
+      )
+      expectError(unknown, 'UNKNOWN_TOPIC_OR_PARTITION', [[0, 'Metadata does not list it.']])
+      if (one.get('Configs').elements.length > 1)
+        fail('Configs has more than the named config.', {
+          at: one.get('Configs'),
+          cause: 'ConfigurationKeys is ignored.',
+          isMild: true,
+        })
+    },
+  },
+  {
+    id: 'cluster',
+    expected: 'DescribeCluster has the cluster id and the brokers of Metadata.',
+    after: ['metadata'],
+    unless: ['address'],
+    api: 'DescribeCluster',
+    async run({ session }, version) {
+      const reply = await session.call('DescribeCluster', {}, { version })
+      expectOk(reply)
+      const [metadata, brokers] = [await askMetadata(session, []), reply.get('Brokers')]
+      for (const node of metadata.get('Brokers').elements) {
+        const id = node.get('NodeId')
+        const described =
+          findElement(brokers, 'BrokerId', id.value) ?? fail(`Node ${show(id)} is missing.`, { at: brokers })
+        if (addressOf(described) !== addressOf(node))
+          fail(`Node ${show(id)} is at ${addressOf(described)}, but at ${addressOf(node)} in Metadata.`, {
+            at: described,
+          })
+      }
+      const clusterId = metadata.get('ClusterId')
+      if (exists(clusterId) && clusterId.value !== null)
+        expectText(reply.get('ClusterId'), clusterId.value as string, { isMild: true })
+    },
+  },
+]
