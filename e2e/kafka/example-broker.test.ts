@@ -3,15 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import {
-  BROKER_ADDRESS,
-  BROKER_COMMAND,
-  CLIENT_COMMANDS,
-  TAP_ADDRESS,
-  TAP_COMMAND,
-} from '../../app/pages/exercises/client-commands.ts'
+import { buildCommands } from '../../app/pages/exercises/client-commands.ts'
 import { javaArguments } from '../../scripts/kafka/installed.mjs'
 import { start } from '../../scripts/kafka/sessions.mjs'
+
+const { brokerAddress, brokerCommand, clientCommands, tapAddress, tapCommand } = buildCommands()
 
 /** What the commands find on their path: the built CLI, and no browser for `--open`. */
 const PROGRAMS = { wirescope: `exec node '${resolve('lib/cli/wirescope.js')}' "$@"`, 'xdg-open': '', open: '' }
@@ -37,22 +33,22 @@ const shell = (command: string) =>
 
 // If one of the two ports is taken, the test fails before kcat sends anything.
 it('the commands of the last unit print what it says, on the ports 9092 and 19092', async () => {
-  await shell(`exec ${BROKER_COMMAND}`).printed(/Listening/)
-  const tap = shell(`exec ${TAP_COMMAND}`)
+  await shell(`exec ${brokerCommand}`).printed(/Listening/)
+  const tap = shell(`exec ${tapCommand}`)
   await tap.printed(/Clients: \S+:19092/)
-  for (const { command, verb, lines } of CLIENT_COMMANDS) {
+  for (const { command, verb, lines } of clientCommands) {
     const printed = (await shell(command).done).split('\n').slice(0, -1)
     if (verb === 'ends with') expect(printed.slice(-lines.length)).toEqual(lines.map((line) => `  ${line}`))
     // Only a terminal gets kcat's two streams in the order in which it writes them.
     else expect(printed.toSorted()).toEqual(lines.toSorted())
   }
   // If a command hangs, the unit says to repeat it through the tap.
-  for (const { command } of CLIENT_COMMANDS) await shell(command.replace(BROKER_ADDRESS, TAP_ADDRESS)).done
+  for (const { command } of clientCommands) await shell(command.replace(brokerAddress, tapAddress)).done
   await expect.poll(tap.output).toMatch(/Metadata +v4.*Produce +v3.*ListOffsets +v1.*Fetch +v4/s)
 })
 
 it('the Java client lists, produces and consumes', async () => {
-  const broker = shell(`exec ${BROKER_COMMAND} 0`)
+  const broker = shell(`exec ${brokerCommand} 0`)
   await broker.printed(/Listening.*\n/)
   const address = /Listening on (\S+)/.exec(broker.output())![1]!
   const output = await startForTest('java', [...javaArguments('PlainClient.java'), address]).done

@@ -174,7 +174,7 @@ test('each stage of the broker track gives hints in steps, and its answer surviv
   expect([...readFileSync(await (await download).path())]).toEqual([...STAGES[0]!.request])
   for (const [i, stage] of STAGES.entries()) {
     const { title, solution } = stage
-    if (i > 0) await result.getByRole('link').press('Enter')
+    if (i > 0) await result.getByRole('link', { name: /^Next/ }).press('Enter')
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(title)
     await expect(page.getByText(bytesToText(sentBytes(stage), 'printf'))).toBeVisible()
     await submit(solution.with(7, 0))
@@ -190,7 +190,9 @@ test('each stage of the broker track gives hints in steps, and its answer surviv
       await expect(result).not.toContainText('0x')
     }
     await submit(solution)
-    await expect(result).toContainText('Correct.')
+    await expect(result).toContainText(
+      stage.unchecked === undefined ? 'Correct.' : `not enough to check ${stage.unchecked}`,
+    )
   }
   await expect(result).toContainText('Next: A real client')
   expect(await severeFindings(page)).toEqual([])

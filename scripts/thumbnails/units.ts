@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { drawFields, type FieldChoice } from '../../app/features/thumbnail/draw-fields.ts'
 import type { Drawing, DrawnCell, Thumbnails } from '../../app/features/thumbnail/drawing.ts'
 import { countBytes, int32Hex } from '../../app/pages/exercises/batch.ts'
-import { CLIENT_COMMANDS } from '../../app/pages/exercises/client-commands.ts'
+import { buildCommands } from '../../app/pages/exercises/client-commands.ts'
 import { EXERCISES } from '../../app/pages/exercises/exercises.ts'
 import { STAGES } from '../../app/pages/exercises/stages.ts'
 import { chapterFrame, CHAPTERS } from '../../app/pages/lesson/chapters.ts'
@@ -225,7 +225,7 @@ export async function drawUnits(): Promise<Thumbnails> {
     'client-stages': drawStages('client-stages'),
     'broker-client': {
       kind: 'text',
-      lines: CLIENT_COMMANDS.map(({ name }) => [{ text: `kcat -${name[0]!}  # ${name.toLowerCase()}` }]),
+      lines: buildCommands().clientCommands.map(({ name }) => [{ text: `kcat -${name[0]!}  # ${name.toLowerCase()}` }]),
     },
   }
   for (const { id } of STORIES) drawings[id] = (STORY_DRAWINGS[id] ?? drawDefault)(await resolveStory(id))

@@ -1,14 +1,33 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { BROKER_CHECKS, hexEncode } from '../../../codec/index.ts'
+import { BROKER_CHECKS, decodeAs, encodeFrame, hexEncode } from '../../../codec/index.ts'
 import { readEntries, resetProgress } from '../../features/course/stored-progress.ts'
 import { CheckAll } from './check-all.tsx'
 import { findAnswerMistake, readResponse } from './check-response.ts'
+import { RealClient } from './real-client.tsx'
 import { readProgress } from './progress.ts'
 import { STAGES } from './stages.ts'
 import { buildStageCommand, buildTrackCommand, parsePort, readPort, readTrackOutput } from './track-run.ts'
 
-const SOLUTIONS = STAGES.map(({ solution }) => hexEncode(solution))
+/** At the end of the track, a broker lists the versions of stages 8 to 13. */
+const API_LIST = encodeFrame({
+  side: 'response',
+  apiKey: 18,
+  version: 4,
+  header: { correlationId: STAGES[2]!.correlationId },
+  body: {
+    apiKeys: [
+      [18, 4],
+      [0, 3],
+      [1, 4],
+      [2, 1],
+      [3, 4],
+      [22, 0],
+    ].map(([apiKey, version]) => ({ apiKey: apiKey!, minVersion: version!, maxVersion: version! })),
+  },
+})
+const RESPONSES = STAGES.map(({ solution }) => solution).with(2, API_LIST)
+const SOLUTIONS = RESPONSES.map((bytes) => hexEncode(bytes))
 const outputOf = (responses: readonly string[]) => responses.map((hex, i) => `stage ${i + 1}: ${hex}\n`).join('')
 const enter = (label: RegExp, value: string) => fireEvent.change(screen.getByLabelText(label), { target: { value } })
 const rowTexts = () =>
@@ -54,6 +73,58 @@ it.each<[string, (hex: string, i: number) => string]>([
   await paste(outputOf(responses), /of 13/)
   const own = await Promise.all(STAGES.map((stage, i) => findAnswerMistake(stage, readResponse(stage, responses[i]!))))
   expect(rowTexts()).toEqual(own.map((mistake) => mistake?.cause ?? 'Correct.'))
+})
+
+/** The solutions, with other numbers in some fields: by stage, the field's path and its value. */
+function withNumbers(changes: Record<number, readonly [path: string, value: number]>): string {
+  const change = ({ spec }: (typeof STAGES)[number], i: number): string => {
+    const solution = RESPONSES[i]!
+    const [bytes, [path, value] = []] = [Uint8Array.from(solution), changes[i + 1]]
+    const layout = decodeAs(solution, spec)
+    if (path !== undefined) bytes[layout.end(layout.row(`body.${path}`)) - 1] = value!
+    return hexEncode(bytes)
+  }
+  return outputOf(STAGES.map(change))
+}
+const BASE_OFFSET = 'Responses[0].PartitionResponses[0].BaseOffset'
+const listComplaints = () => rowTexts().flatMap((text, i) => (text === 'Correct.' ? [] : `${i + 1}: ${text}`))
+
+it.each<[string, Parameters<typeof withNumbers>[0], string[]]>([
+  [
+    'the last offset for the end',
+    { 12: ['Topics[0].Partitions[0].Offset', 4] },
+    ['12: Offset is 4, but by stages 9, 10 and 11 it should be 5.'],
+  ],
+  [
+    'the end for the base offset',
+    { 6: [BASE_OFFSET, 1], 9: [BASE_OFFSET, 5] },
+    [
+      '6: BaseOffset is 1, but by stage 7 it should be 0.',
+      '9: BaseOffset is 5, but by stages 10, 11 and 12 it should be 2.',
+    ],
+  ],
+  [
+    'a version that is not listed',
+    { 3: ['ApiKeys[2].ApiKey', 9] },
+    [10, 11].map(
+      (n) => `${n}: The ApiVersions response of stage 3 does not list Fetch v4, so no client would send this request.`,
+    ),
+  ],
+])('compares the stages of a run, and finds %s', async (_, changes, complaints) => {
+  await paste(withNumbers(changes), new RegExp(`^${13 - complaints.length} of 13`))
+  expect(listComplaints()).toEqual(complaints)
+})
+
+it('compares Metadata with the port, and gives that port to kcat', async () => {
+  await paste(outputOf(SOLUTIONS), /^13 of 13/)
+  enter(/Port/, '9192')
+  await waitFor(() => expect(listComplaints()).toEqual([expect.stringMatching(/^8: .* is 9092.* on 9192\.$/)]))
+  expect(render(<RealClient />).container.textContent).toMatch(/port 9192,.*kcat -b 127.0.0.1:9192.*broker.mjs 9192/s)
+})
+
+it('does not call an offset correct that no other stage confirms', async () => {
+  await paste(outputOf(SOLUTIONS.slice(0, 6)), /^6 of 13/)
+  expect(rowTexts()[5]).toBe('No mistake found, but no other stage confirms BaseOffset.')
 })
 
 it('says once that nothing listens, and on which port', async () => {

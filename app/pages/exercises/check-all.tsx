@@ -1,18 +1,11 @@
 /** “Check all stages”: one command for the whole track, the box for its output, and a row for each stage. */
 import { useId, useRef, useState } from 'react'
-import { markSolved } from '../../features/course/progress.ts'
 import { exerciseHref } from '../../text/course.ts'
 import { articleHref } from '../../text/reference/articles.ts'
 import { CopiedLine } from '../../ui/copied-line.tsx'
-import { findAnswerMistake, readResponse } from './check-response.ts'
-import { saveAnswer } from './progress.ts'
-import { STAGES, type Stage } from './stages.ts'
+import { checkRun, type Row } from './check-run.ts'
+import { STAGES } from './stages.ts'
 import { buildTrackCommand, parsePort, readPort, readTrackOutput, savePort } from './track-run.ts'
-
-interface Row {
-  readonly outcome: 'passed' | 'failed' | 'silent' | 'absent'
-  readonly sentence: string
-}
 
 interface Run {
   readonly text: string
@@ -20,22 +13,12 @@ interface Run {
   readonly rows?: readonly Row[] | undefined
 }
 
+export const CHECK_ALL_ID = 'check-all'
+
 const MARKS = { passed: '✓', failed: '✗', silent: '✗', absent: '–' }
 
 /** For Back from a stage. The text can have prompts, so it stays in the tab. */
 let lastRun: Run = { text: '' }
-
-/** Stores the response as the stage's answer. A failure takes no tick away, and no response erases no answer. */
-async function checkStage(stage: Stage, hex: string | undefined): Promise<Row> {
-  if (hex === undefined) return { outcome: 'absent', sentence: 'Not in the paste.' }
-  if (hex === '') return { outcome: 'silent', sentence: 'No response.' }
-  const response = readResponse(stage, hex)
-  if (response.problem === undefined) saveAnswer(stage.id, hex, response.bytes)
-  const mistake = await findAnswerMistake(stage, response)
-  if (mistake) return { outcome: 'failed', sentence: mistake.cause }
-  markSolved(stage.id)
-  return { outcome: 'passed', sentence: 'Correct.' }
-}
 
 /** Later stages read what earlier ones have stored, so the first failure matters most. */
 function summarise(rows: readonly Row[], port: number): string {
@@ -50,20 +33,22 @@ function summarise(rows: readonly Row[], port: number): string {
 export function CheckAll() {
   const [portText, setPortText] = useState(() => String(readPort()))
   const [run, setRun] = useState(lastRun)
-  const latest = useRef(run.text)
+  const checkCount = useRef(0)
   const [port, errorId] = [parsePort(portText), useId()]
   const changePort = (text: string): void => {
     setPortText(text)
     const typed = parsePort(text)
-    if (typed !== undefined) savePort(typed)
+    if (typed === undefined) return
+    savePort(typed)
+    void check(run.text)
   }
   const check = async (text: string): Promise<void> => {
     const responses = readTrackOutput(text)
-    latest.current = text
+    const count = ++checkCount.current
     setRun((lastRun = { text, rows: responses.size > 0 ? (run.rows ?? []) : undefined }))
     if (responses.size === 0) return
-    const rows = await Promise.all(STAGES.map((stage, i) => checkStage(stage, responses.get(i))))
-    if (latest.current === text) setRun((lastRun = { text, rows }))
+    const rows = await checkRun(responses, readPort())
+    if (checkCount.current === count) setRun((lastRun = { text, rows }))
   }
   const { text, rows } = run
   const hasRows = rows !== undefined && rows.length > 0
@@ -132,6 +117,6 @@ export function CheckAll() {
 export const BeyondTrack = () => (
   <p className="check-all-beyond">
     When all stages pass, <a href={articleHref('manual', 'check')}>wirescope check</a> tests your broker further: with
-    split requests, large and compressed batches, waiting consumers and more.
+    split requests, large and compressed batches, consumer groups and more.
   </p>
 )

@@ -1,9 +1,7 @@
 /** The commands of the course's last unit, and their output. e2e/kafka/example-broker.test.ts runs them. */
 
-export const BROKER_COMMAND = 'node examples/broker.mjs'
-export const BROKER_ADDRESS = '127.0.0.1:9092'
-export const TAP_ADDRESS = '127.0.0.1:19092'
-export const TAP_COMMAND = `wirescope tap --open --port 19092 ${BROKER_ADDRESS}`
+export const DEFAULT_PORT = 9092
+const TAP_PORT = 19_092
 
 interface ClientCommand {
   readonly name: string
@@ -13,12 +11,10 @@ interface ClientCommand {
   readonly lines: readonly string[]
 }
 
-const KCAT = `kcat -b ${BROKER_ADDRESS} -t orders`
-
-export const CLIENT_COMMANDS: readonly ClientCommand[] = [
+const listClientCommands = (kcat: string): ClientCommand[] => [
   {
     name: 'List',
-    command: `${KCAT} -L`,
+    command: `${kcat} -L`,
     verb: 'ends with',
     lines: [
       'topic "orders" with 2 partitions:',
@@ -26,11 +22,23 @@ export const CLIENT_COMMANDS: readonly ClientCommand[] = [
       '  partition 1, leader 1, replicas: 1, isrs: 1',
     ],
   },
-  { name: 'Produce', command: `printf 'one\\ntwo\\n' | ${KCAT} -P -p 0`, verb: 'prints', lines: [] },
+  { name: 'Produce', command: `printf 'one\\ntwo\\n' | ${kcat} -P -p 0`, verb: 'prints', lines: [] },
   {
     name: 'Consume',
-    command: `${KCAT} -C -p 0 -e -f '%o %s\\n'`,
+    command: `${kcat} -C -p 0 -e -f '%o %s\\n'`,
     verb: 'prints',
     lines: ['0 one', '1 two', '% Reached end of topic orders [0] at offset 2: exiting'],
   },
 ]
+
+/** For a broker on this port. */
+export function buildCommands(port = DEFAULT_PORT) {
+  const [brokerAddress, tapPort] = [`127.0.0.1:${port}`, port === TAP_PORT ? TAP_PORT + 1 : TAP_PORT]
+  return {
+    brokerAddress,
+    brokerCommand: `node examples/broker.mjs${port === DEFAULT_PORT ? '' : ` ${port}`}`,
+    tapAddress: `127.0.0.1:${tapPort}`,
+    tapCommand: `wirescope tap --open --port ${tapPort} ${brokerAddress}`,
+    clientCommands: listClientCommands(`kcat -b ${brokerAddress} -t orders`),
+  }
+}

@@ -23,7 +23,7 @@ import { PaneView } from '../../features/pane/pane-view.ts'
 import { useKeyLabel } from '../../ui/keys.ts'
 import { Phrase } from '../../ui/phrase.tsx'
 import { buildFrame, extractHex, findGapOffset, findMistake, REQUEST_SPEC, widenGap, withoutGap } from './check.ts'
-import { BeyondTrack, CheckAll } from './check-all.tsx'
+import { BeyondTrack, CHECK_ALL_ID, CheckAll } from './check-all.tsx'
 import { EXERCISE_PAGES, EXERCISES, findUnitOf, type Exercise } from './exercises.ts'
 import { GapFigure } from './gap-figure.tsx'
 import type { SolutionMistake } from './mistake.ts'
@@ -36,7 +36,6 @@ import { REAL_CLIENT, STAGES, TRACK, type Stage } from './stages.ts'
 import './exercises-page.css'
 
 const MAX_ROWS = 12
-const CHECK_ALL_ID = 'check-all'
 
 const renderTick = (id: string) => <Tick id={id} />
 

@@ -5,9 +5,11 @@ import { UnitEnd } from '../../features/course/unit-parts.tsx'
 import { exerciseHref, getUnit } from '../../text/course.ts'
 import { articleHref } from '../../text/reference/articles.ts'
 import { CopiedLine } from '../../ui/copied-line.tsx'
-import { BROKER_COMMAND, CLIENT_COMMANDS, TAP_ADDRESS, TAP_COMMAND } from './client-commands.ts'
+import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
+import { buildCommands, DEFAULT_PORT } from './client-commands.ts'
 import { ShareAttempt } from './share-attempt.tsx'
 import { REAL_CLIENT, STAGES } from './stages.ts'
+import { readPort } from './track-run.ts'
 
 const DUTIES = [
   ['Keep connections open', ', and serve several connections at once.'],
@@ -31,57 +33,60 @@ const SYMPTOMS = [
   ['kcat repeats the same Fetch', 'check the base offsets and the high watermark.', 'broker-offsets'],
 ] as const
 
-export const RealClient = () => (
-  <div className="real-client">
-    <p className="prose">
-      kcat is a Kafka client for the command line. Install it with your package manager; on Windows, use WSL. Start your
-      broker on port 9092, with no records in the topic “orders”. Then run these commands in a second terminal.
-    </p>
-    {CLIENT_COMMANDS.map(({ name, command, verb, lines }, i) => (
-      <div key={name} className="real-client-step">
-        <h2>{`${i + 1}. ${name}`}</h2>
-        <CopiedLine what={`The ${name.toLowerCase()} command`} text={command} />
-        <span>{verb}</span>
-        <p>{lines.length > 0 ? <samp translate="no">{lines.join('\n')}</samp> : 'nothing, and exits at once'}</p>
-      </div>
-    ))}
-    <div className="real-client-advice">
-      <section>
-        <h2>What your broker must do</h2>
-        {DUTIES.map(([duty, rest]) => (
-          <p key={duty}>
-            <b>{duty}</b>
-            {rest}
-          </p>
-        ))}
-      </section>
-      <section>
-        <h2>If a command hangs</h2>
-        <p>
-          <a href={articleHref('manual', 'tap')}>The tap</a> is a proxy that shows every request and response.{' '}
-          <a href="manual/#install">Install Wirescope</a>, and start the tap in a third terminal:
-        </p>
-        <CopiedLine what="The tap command" text={TAP_COMMAND} />
-        <p>
-          Run kcat again with <code>-b {TAP_ADDRESS}</code>. On the tap’s page, read the findings and then the last
-          requests.
-        </p>
-        {SYMPTOMS.map(([symptom, advice, stage]) => (
-          <p key={symptom}>
-            <b>{symptom}:</b> {advice}{' '}
-            <a href={exerciseHref(stage)}>Stage {STAGES.findIndex(({ id }) => id === stage) + 1}</a>
-          </p>
-        ))}
-      </section>
-    </div>
-    <ExampleProgram name="broker.mjs" about="one solution, which passes every stage" source={source}>
-      <p>
-        It needs Node.js and the <a href="manual/#install">Wirescope library</a>. In a checkout, after{' '}
-        <code>npm ci</code>:
+export function RealClient() {
+  const port = useIsHydrated() ? readPort() : DEFAULT_PORT
+  const { brokerCommand, clientCommands, tapAddress, tapCommand } = buildCommands(port)
+  return (
+    <div className="real-client">
+      <p className="prose">
+        {`kcat is a Kafka client for the command line. Install it with your package manager; on Windows, use WSL. Start your broker on port ${port}, with no records in the topic “orders”. Then run these commands in a second terminal.`}
       </p>
-      <CopiedLine what="The broker command" text={BROKER_COMMAND} />
-    </ExampleProgram>
-    <ShareAttempt frames={[]} hasAnswer={false} />
-    <UnitEnd unit={getUnit(REAL_CLIENT.id)} />
-  </div>
-)
+      {clientCommands.map(({ name, command, verb, lines }, i) => (
+        <div key={name} className="real-client-step">
+          <h2>{`${i + 1}. ${name}`}</h2>
+          <CopiedLine what={`The ${name.toLowerCase()} command`} text={command} />
+          <span>{verb}</span>
+          <p>{lines.length > 0 ? <samp translate="no">{lines.join('\n')}</samp> : 'nothing, and exits at once'}</p>
+        </div>
+      ))}
+      <div className="real-client-advice">
+        <section>
+          <h2>What your broker must do</h2>
+          {DUTIES.map(([duty, rest]) => (
+            <p key={duty}>
+              <b>{duty}</b>
+              {rest}
+            </p>
+          ))}
+        </section>
+        <section>
+          <h2>If a command hangs</h2>
+          <p>
+            <a href={articleHref('manual', 'tap')}>The tap</a> is a proxy that shows every request and response.{' '}
+            <a href="manual/#install">Install Wirescope</a>, and start the tap in a third terminal:
+          </p>
+          <CopiedLine what="The tap command" text={tapCommand} />
+          <p>
+            Run kcat again with <code>-b {tapAddress}</code>. On the tap’s page, read the findings and then the last
+            requests.
+          </p>
+          {SYMPTOMS.map(([symptom, advice, stage]) => (
+            <p key={symptom}>
+              <b>{symptom}:</b> {advice}{' '}
+              <a href={exerciseHref(stage)}>Stage {STAGES.findIndex(({ id }) => id === stage) + 1}</a>
+            </p>
+          ))}
+        </section>
+      </div>
+      <ExampleProgram name="broker.mjs" about="one solution, which passes every stage" source={source}>
+        <p>
+          It needs Node.js and the <a href="manual/#install">Wirescope library</a>. In a checkout, after{' '}
+          <code>npm ci</code>:
+        </p>
+        <CopiedLine what="The broker command" text={brokerCommand} />
+      </ExampleProgram>
+      <ShareAttempt frames={[]} hasAnswer={false} />
+      <UnitEnd unit={getUnit(REAL_CLIENT.id)} />
+    </div>
+  )
+}

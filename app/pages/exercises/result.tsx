@@ -21,6 +21,8 @@ interface ExerciseResultProps extends DiagnosisProps {
   readonly verdict: { readonly mistake: SolutionMistake | undefined } | undefined
   /** One correct solution, in hex. */
   readonly solution: string | undefined
+  /** What the check cannot judge. A solution is then not called correct. */
+  readonly unchecked?: ReactNode
   readonly onCheck: () => void
   readonly onReset: () => void
   /** More buttons, placed between Check and Reset. */
@@ -31,6 +33,7 @@ export function ExerciseResult({
   id,
   verdict,
   solution,
+  unchecked,
   onCheck,
   onReset,
   children,
@@ -53,7 +56,7 @@ export function ExerciseResult({
         )}
         {verdict && !verdict.mistake && (
           <p className="exercise-solved" data-region="response">
-            <b>Correct.</b> {next && <a href={next.href}>{`Next: ${next.name}`}</a>}
+            {unchecked ?? <b>Correct.</b>} {next && <a href={next.href}>{`Next: ${next.name}`}</a>}
           </p>
         )}
       </div>

@@ -8,6 +8,7 @@ import { usePageCommands } from '../../routing/page-commands.ts'
 import { markSolved } from '../../features/course/progress.ts'
 import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
+import { exerciseHref } from '../../text/course.ts'
 import { Button } from '../../ui/button.tsx'
 import { CopiedLine } from '../../ui/copied-line.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
@@ -18,13 +19,14 @@ import { save } from '../../ui/save-bytes.ts'
 import { bytesHref } from '../../routing/bytes-in-url.ts'
 import { hasCauses, useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { FramesLegend } from '../../viewer/legend.tsx'
+import { CHECK_ALL_ID } from './check-all.tsx'
 import { REQUEST_SPEC } from './check.ts'
 import { findAnswerMistake, HEAD_BYTES, readResponse } from './check-response.ts'
 import type { SolutionMistake } from './mistake.ts'
 import { MAX_ANSWER_LENGTH, readProgress, saveAnswer } from './progress.ts'
 import { ExerciseResult } from './result.tsx'
 import { ShareAttempt } from './share-attempt.tsx'
-import { sentBytes, type Stage } from './stages.ts'
+import { sentBytes, type Stage, TRACK } from './stages.ts'
 import { buildStageCommand, readPort } from './track-run.ts'
 
 /** Keeps the pasted text and the response in the pane in sync, and stores the answer. */
@@ -135,6 +137,14 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
         id={stage.id}
         verdict={checked?.text === text ? checked : undefined}
         solution={hexEncode(stage.solution, ' ')}
+        unchecked={
+          stage.unchecked && (
+            <Phrase>
+              <b>No mistake found.</b> One response is not enough to check {stage.unchecked}:{' '}
+              <a href={`${exerciseHref(TRACK.id)}#${CHECK_ALL_ID}`}>check all stages</a> for that.
+            </Phrase>
+          )
+        }
         showsCauses={frames.some(hasCauses)}
         onReveal={setRevealed}
         onCheck={() => void check()}

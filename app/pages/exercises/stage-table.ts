@@ -1,2 +1,2 @@
 /** The expectations of `wirescope check`. Only a stage's check loads them. */
-export { findBrokenRule, findHeadFault } from '../../../codec/index.ts'
+export { findBrokenRule, findHeadFault, readClaims } from '../../../codec/index.ts'

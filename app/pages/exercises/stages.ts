@@ -26,6 +26,10 @@ export interface Stage extends ArticleInfo {
   readonly check: PastedExchange['check'] | 'frame'
   /** What the earlier stages guarantee of the partitions. */
   readonly logs?: PastedExchange['logs']
+  /** The port that Metadata must advertise. Only a run of all stages knows it. */
+  readonly port?: number
+  /** What its response alone cannot show to be right. */
+  readonly unchecked?: string
   readonly solution: Uint8Array
 }
 
@@ -207,6 +211,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       produceResponse({ baseOffset: 0n, logStartOffset: 0n }),
     ),
     check: 'produce',
+    unchecked: 'BaseOffset',
   },
   {
     id: 'broker-fetch',
@@ -218,6 +223,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     hint: 'The field Records starts with a compact length that counts bytes, and the [batches](record-batch/#batch) follow. You can change a batch’s base offset and keep its CRC, which does not cover that field. PreferredReadReplica is -1 unless the consumer should fetch from another broker.',
     ...fetchExchange(12, 0x708192a3, { fetchOffset: 0n, highWatermark: 1n, records: BATCH_BYTES }),
     check: 'fetch',
+    unchecked: 'HighWatermark',
     logs: [WITH_RECORD],
   },
   {
@@ -231,6 +237,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     hint: 'This version is [classic](/learn/classic/): a string has an int16 length, an array has an int32 count, and -1 means null. There are no tag buffers, not even in the headers.',
     ...metadataExchange(4, 0x18293a4b, CLASSIC_TOPICS),
     check: 'topic',
+    unchecked: 'the host and port',
   },
   {
     id: 'broker-produce-v3',
@@ -250,6 +257,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       produceResponse({ baseOffset: LONG_BATCH_OFFSET }),
     ),
     check: 'acks-0',
+    unchecked: 'BaseOffset',
     logs: [WITH_RECORD],
   },
   {
@@ -262,6 +270,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     hint: 'The field Records now has an int32 length. Without transactions, the [last stable offset](glossary/#last-stable-offset) equals the high watermark, and AbortedTransactions is empty or null.',
     ...fetchExchange(4, 0x3a4b5c6d, { fetchOffset: 0n, highWatermark: LOG_END, records: BATCH_BYTES }),
     check: 'fetch',
+    unchecked: 'HighWatermark',
     logs: [FILLED],
   },
   {
@@ -280,6 +289,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       { fetchOffset: 0n, highWatermark: 0n, records: new Uint8Array() },
     ),
     check: 'mid-batch',
+    unchecked: 'the HighWatermark of partition 0',
     logs: [FILLED, EMPTY],
   },
   {
@@ -307,6 +317,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       },
     ),
     check: 'list-offsets',
+    unchecked: 'the Offset of partition 0',
     logs: [FILLED, EMPTY],
   },
   {

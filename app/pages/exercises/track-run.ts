@@ -1,9 +1,9 @@
 /** All stages in one go: the shell command, its output, and the port that both use. */
 import { bytesToText, hexEncode } from '../../../codec/index.ts'
 import { readEntries, updateEntry } from '../../features/course/stored-progress.ts'
+import { DEFAULT_PORT } from './client-commands.ts'
 import { sentBytes, type Stage, STAGES, TRACK } from './stages.ts'
 
-const DEFAULT_PORT = 9092
 const MAX_PORT = 65_535
 
 /** Undefined unless the text is the number of a port. */
