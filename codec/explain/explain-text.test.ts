@@ -375,3 +375,20 @@ describe('a field that cannot be read', () => {
     ])
   })
 })
+
+it.each([
+  [
+    'sarama',
+    'record-too-large',
+    'kafka: invalid configuration (Attempt to produce message larger than configured Producer.MaxMessageBytes: 2000036 > 1048576)',
+  ],
+  [
+    'librdkafka',
+    'record-too-large',
+    'KafkaError{code=MSG_SIZE_TOO_LARGE,val=10,str="Unable to produce message: Broker: Message size too large"}',
+  ],
+  ['franz-go', 'MESSAGE_TOO_LARGE', 'produce failed: MESSAGE_TOO_LARGE: too large (uncompressed_bytes=2000000)'],
+])('knows how %s refuses a large record', (client, error, text) => {
+  const answers = explainText(text, true)?.answers.map((answer) => [answer.client, answer.condition ?? answer.name])
+  expect(answers).toEqual([[client, error]])
+})

@@ -7,8 +7,9 @@ const SIGNS: Readonly<Record<KafkaClient, RegExp>> = {
     /rd_?kafka|RD_KAFKA|RdKafka|%\d\|\d{9,10}\.\d{3}\||\[thrd:|\bLocal: (?:Broker|All broker|Message timed|Timed out|Queue full|Unknown (?:topic|partition)|Maximum app|Host res)|KafkaError\{|[cC]onfluent[._-][kK]afka|\bk(?:afka)?cat\b/,
   kafkajs: /kafkajs/i,
   sarama:
-    /sarama|kafka server: |kafka: (?:client has run out|error while consuming)|\bclient\/(?:metadata|brokers|coordinator) /i,
-  'franz-go': /franz-go|\bkgo\b|\bkerr\.|\b(?:wrote|read) [A-Z]\w+ v\d+\b.{1,20}broker|\bseed[_ ]\d/,
+    /sarama|kafka server: |configured Producer\.MaxMessageBytes|kafka: (?:client has run out|error while consuming)|\bclient\/(?:metadata|brokers|coordinator) /i,
+  'franz-go':
+    /franz-go|\(uncompressed_bytes=|\bkgo\b|\bkerr\.|\b(?:wrote|read) [A-Z]\w+ v\d+\b.{1,20}broker|\bseed[_ ]\d/,
   java: /org\.apache\.kafka|\bo\.a\.k(?:afka)?\.|\[(?:Producer|Consumer|AdminClient) [^\]\n]{0,200}clientId=/,
   'kafka-python': /\bkafka\.(?:errors\.[A-Z]|conn\b)|<BrokerConnection |-packages[/\\]kafka[/\\]/,
 }
