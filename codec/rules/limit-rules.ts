@@ -2,6 +2,7 @@
  * Limits that depend on a setting, at its default: `LogValidator`, `UnifiedLog`, `GroupCoordinatorService`,
  * `OffsetMetadataManager`, `TransactionStateManager`. A request over one gets a warning, and stays valid.
  */
+import { formatCount } from '../bytes/quantities.ts'
 import { LOG_APPEND_TIME, LOG_OVERHEAD } from '../records/value.ts'
 import type { Field } from './field.ts'
 import { latestTimestamp } from './odd-records.ts'
@@ -49,6 +50,7 @@ export const LIMIT_RULES: readonly BrokerRule[] = [
     reaction: 'MESSAGE_TOO_LARGE',
     setting: 'message.max.bytes is 1,048,588',
     sentence: 'The batch is larger than 1 MiB.',
+    explain: ({ number }) => `The batch is ${formatCount(number + LOG_OVERHEAD - MAX_BATCH_BYTES, 'byte')} too large.`,
   },
   {
     code: 'session-timeout',
