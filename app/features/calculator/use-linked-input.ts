@@ -38,6 +38,9 @@ export function linkToInput(input: CalculatorInput): string {
   return fragment.length > MAX_FRAGMENT_LENGTH ? '' : fragment
 }
 
+export const fitsInLink = (input: CalculatorInput): boolean =>
+  listParameters(input).length === 0 || linkToInput(input) !== ''
+
 /** Whether the URL opens at the calculator that has these parameters. */
 export const leadsLink = (names: readonly string[]): boolean => names.includes(readParameters()[0]?.[0] ?? '')
 
@@ -72,9 +75,8 @@ export function useLinkedInput(names: readonly string[]): readonly [CalculatorIn
   const change = (next: CalculatorInput): void => {
     setInput(next)
     const others = readParameters().filter(([name]) => !names.includes(name))
-    const fits = linkToInput(next) !== ''
-    const fitted = listParameters(input).length === 0 || linkToInput(input) !== ''
-    if (fitted && !fits) warn('This input is too long for a link, so the page’s URL leaves it out.')
+    const fits = fitsInLink(next)
+    if (fitsInLink(input) && !fits) warn('This input is too long for a link, so the page’s URL leaves it out.')
     replaceUrl({ hash: formatFragment(fits ? [...listParameters(next), ...others] : others) })
   }
   return [useIsHydrated() ? input : {}, change]
