@@ -55,7 +55,7 @@ it('asks Chromium to compile the editor during its download', () => {
 it('has the codec once for the page and all workers', () => {
   const scripts = listFolder('dist/assets').filter((file) => file.endsWith('.js'))
   // The name of a field, from the catalog.
-  expect(scripts.filter((file) => readFileSync(`dist/assets/${file}`, 'utf8').includes('ZkMigrationReady'))).toEqual([
+  expect(scripts.filter((file) => readFileSync(`dist/assets/${file}`, 'utf8').includes('CordonedLogDirs'))).toEqual([
     expect.stringMatching(/^codec-/),
   ])
 })

@@ -240,3 +240,30 @@ it.each([
 ])('the field for "%s" names its versions', (query, about) => {
   expect(find(query).find(({ kind }) => kind === 'field')?.about).toBe(about)
 })
+
+it('shows both places of a field that moved', () => {
+  const places = find('FindCoordinator port').filter(({ kind }) => kind === 'field')
+  expect(places.map(({ name, path = name, about }) => `${path}: ${about}`)).toEqual([
+    'Coordinators[].Port: int32 in FindCoordinator response, v4+',
+    'Port: int32 in FindCoordinator response, v0-3',
+  ])
+})
+
+it('ends a list that it cuts with a row for all matches', () => {
+  const errors = find('invalid').filter(({ kind }) => kind === 'error')
+  const count = index.errors.filter(([, { name }]) => name.includes('INVALID')).length
+  const all = [...errors.slice(0, -1), ...errors.at(-1)!.rest!]
+  expect(all.filter(({ name }) => name.includes('INVALID'))).toHaveLength(count)
+  expect(errors.at(-1)!.name).toBe(`All ${all.length} error codes`)
+  expect(find('ZkMigrationReady').filter(({ name }) => name.startsWith('All '))).toEqual([])
+})
+
+it.each([
+  'record size',
+  'MESSAGE_TOO_LARGE',
+  'RECORD_LIST_TOO_LARGE',
+  'RecordTooLargeException',
+  'RecordTooLargeException: The message is 2000088 bytes when serialized',
+])('leads from “%s” to the page of record sizes', (query) => {
+  expect(find(query).map(({ href }) => href)).toContain('reference/record-size/')
+})

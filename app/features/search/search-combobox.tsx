@@ -42,7 +42,13 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
   // The field joins the lines of what is pasted, but a dump or a source file needs them.
   const [pasted, setPasted] = useState('')
   const query = pasted.includes('\n') && withoutSpace(pasted) === withoutSpace(text) ? pasted : text
-  const matches = useMemo(() => searchAll(query, index), [query, index])
+  const found = useMemo(() => searchAll(query, index), [query, index])
+  // The kinds whose whole lists were asked for, until the text changes.
+  const [unfolded, setUnfolded] = useState<readonly SearchMatch['kind'][]>([])
+  const matches = useMemo(
+    () => found.flatMap((match) => (match.rest && unfolded.includes(match.kind) ? match.rest : [match])),
+    [found, unfolded],
+  )
   const awaitsReaders = !index?.findBytes && status === 'loading' && mayHoldBytes(text)
   const isLedByName = matches[0]?.isBeforeText === true && !awaitsReaders
   const mayChange = status === 'loading' && !isLedByName
@@ -60,6 +66,7 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
       const { InputBlur, InputKeyDownEnter } = useCombobox.stateChangeTypes
       // The note that nothing matches stays.
       if (type === InputKeyDownEnter && matches.length === 0) return state
+      if (type !== InputBlur && changes.selectedItem?.rest) return { ...state, selectedItem: changes.selectedItem }
       // Leaving the field, by Tab for instance, closes the list and chooses nothing.
       return type === InputBlur
         ? { ...changes, selectedItem: state.selectedItem, inputValue: state.inputValue }
@@ -67,6 +74,7 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
     },
     onSelectedItemChange: ({ selectedItem }) => {
       if (!selectedItem) return
+      if (selectedItem.rest) return setUnfolded([...unfolded, selectedItem.kind])
       setText('')
       field()?.blur()
       if (selectedItem.input === undefined) lookUp(selectedItem.href)
@@ -88,7 +96,10 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
   const input = combobox.getInputProps({
     'aria-label': hint,
     // `onInputValueChange` would be too late: the next letter may have been typed by then.
-    onChange: (event) => setText(event.currentTarget.value),
+    onChange: (event) => {
+      setText(event.currentTarget.value)
+      setUnfolded([])
+    },
     onPaste: (event) => setPasted(event.clipboardData.getData('text/plain')),
     onFocus: () => combobox.openMenu(),
     onKeyDown: (event) => {
@@ -166,8 +177,8 @@ interface ItemProps {
 }
 
 function Item({ match, heading, isActive, option }: ItemProps) {
-  const { kind, number, name, letters, about, href, input, excerpt } = match
-  const isLink = input === undefined
+  const { kind, number, name, letters, about, href, input, excerpt, path, rest } = match
+  const isLink = input === undefined && rest === undefined
   const onClick = (event: MouseEvent): void => {
     if (isLink && !isPlainClick(event)) return
     event.preventDefault()
@@ -195,6 +206,11 @@ function Item({ match, heading, isActive, option }: ItemProps) {
             {highlight(name, letters)}
           </Phrase>
           {about !== '' && <span className="search-about">{about}</span>}
+          {path !== undefined && (
+            <span className="search-about search-path" translate="no">
+              {path}
+            </span>
+          )}
           {excerpt && (
             <Phrase as="span" className="search-about search-excerpt">
               {excerpt.map((piece, i) =>

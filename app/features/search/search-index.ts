@@ -28,6 +28,9 @@ export interface IndexedField {
   /** The one that a match opens, and all that have the field. */
   readonly version: number
   readonly versions: ApiInfo['versions']
+  readonly schema: FieldSchema
+  /** Its position among all fields, by API key and then as in the schemas. */
+  readonly order: number
 }
 
 export interface SearchIndex {
@@ -66,7 +69,8 @@ async function makeIndex(): Promise<SearchIndex> {
       .flatMap((api) =>
         SIDES.flatMap((side) => fieldsOf(api, side, getKafkaMessage(api[side]).fields, 'body', api.versions)),
       )
-      // The search shows the first of several fields with one name, so those of the API's default version come first.
+      .map((field, order) => ({ ...field, order }))
+      // The search lists the fields of an API's default version first.
       .sort((a, b) => Number(isNotInDefaultVersion(a)) - Number(isNotInDefaultVersion(b))),
     errors: errors.map(([code, meaning]) => [Number(code), meaning] as const).sort(([a], [b]) => a - b),
     descriptions,
@@ -82,9 +86,9 @@ function fieldsOf(
   fields: readonly FieldSchema[],
   parent: string,
   parentVersions: ApiInfo['versions'],
-): IndexedField[] {
+): Omit<IndexedField, 'order'>[] {
   const { commonStructs } = getKafkaMessage(api[side])
-  return fields.flatMap((field): IndexedField[] => {
+  return fields.flatMap((field) => {
     const lo = Math.max(parentVersions.lo, field.versions?.lo ?? 0)
     const hi = Math.min(parentVersions.hi, field.versions?.hi ?? parentVersions.hi)
     if (lo > hi) return []
@@ -94,7 +98,7 @@ function fieldsOf(
     const inner = field.fields ?? commonStructs.find(({ name }) => name === type)?.fields ?? []
     const isArray = field.type.startsWith('[]')
     return [
-      { name: field.name, api, side, path, type: field.type, version, versions: { lo, hi } },
+      { name: field.name, api, side, path, type: field.type, version, versions: { lo, hi }, schema: field },
       ...fieldsOf(api, side, inner, isArray ? `${path}[0]` : path, { ...parentVersions, lo, hi }),
     ]
   })

@@ -14,6 +14,10 @@ export interface SearchMatch {
   readonly input?: string
   /** For a match in the text: the words around it. Every second piece is a word of the query. */
   readonly excerpt?: readonly string[]
+  /** For a nested field whose name its message has more than once. */
+  readonly path?: string
+  /** For the last row of a list that is cut: the matches that choosing it shows in its place. */
+  readonly rest?: readonly SearchMatch[]
   /** Whether it keeps its place, whatever is found in the text. */
   readonly isBeforeText?: boolean
 }
@@ -28,7 +32,7 @@ export const KIND_HEADINGS: Readonly<Record<SearchMatch['kind'], string>> = {
   field: 'Fields',
   kip: 'KIPs',
   page: 'Reference and manual',
-  text: 'In the text',
+  text: 'Best matches in the text',
   bytes: 'Bytes',
 }
 

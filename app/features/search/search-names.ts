@@ -4,6 +4,14 @@ import { apiReferenceHref, articleHref, REFERENCE } from '../../text/reference/a
 import { apiExampleHref, apiHref, PASTE_HREF } from '../../routing/router.ts'
 import { exampleHref, CONCEPTS } from './concepts.ts'
 import { KIPS } from './kips.ts'
+import {
+  fieldHref,
+  formatFieldPath,
+  formatFieldVersions,
+  matchFields,
+  normalize,
+  RETIRED_PENALTY,
+} from './match-fields.ts'
 import { WIRE_TYPES, type WireType } from '../../text/reference/wire-types.ts'
 import { SEARCHED_PAGES, wireTypeHref } from './pages.ts'
 import { RECORD_CONCEPTS } from './record-concepts.ts'
@@ -13,9 +21,8 @@ import { LESSONS } from './search-lessons.ts'
 import type { Ranked } from './search-match.ts'
 import { searchSettings } from './search-settings.ts'
 
-/** Ranks a retired API, or a field of one, behind all that is current. */
-const RETIRED_PENALTY = 10
 const MESSAGE_RANK = 2.5
+const SIZE_ERRORS = /^(?:MESSAGE_TOO_LARGE|RECORD_LIST_TOO_LARGE|Record too large for the client)$/
 
 /** The matches of each kind, in the order of `KIND_HEADINGS`. Without an index only APIs are found. */
 export function searchNames(typed: string, index: SearchIndex | null): Ranked[][] {
@@ -59,11 +66,9 @@ export function searchNames(typed: string, index: SearchIndex | null): Ranked[][
     lessonsFor(query),
     fieldsFor(query, index),
     kipsFor(query, index),
-    [...pagesFor(query), ...settingsFor(query), ...referencesFor(query)],
+    [...pagesFor(query), ...settingsFor(query), ...referencesFor(query), ...recordSizeFor([...errors, ...printed])],
   ]
 }
-
-export const normalize = (name: string): string => name.replace(/[\s_-]+/g, '').toLowerCase()
 
 /** Matches a name, also in the plural and without its article. */
 function matchTitle(query: string, name: string): ReturnType<typeof matchName> {
@@ -183,38 +188,27 @@ function lessonsFor(query: string): Ranked[] {
   })
 }
 
-/** Finds fields by name. Further words narrow down the API: `Fetch TopicId`. */
+/** The places of one name in one message follow each other, and a nested one shows its path. */
 function fieldsFor(query: string, { fields }: SearchIndex): Ranked[] {
-  const words = query.trim().split(/\s+/)
-  const wanted = normalize(query)
-  // Many messages have a field of the same name.
-  const matchesByName = new Map(
-    [...new Set(fields.map(({ name }) => name))].map((name) => [name, matchName(wanted, name)]),
+  const byMessage = Map.groupBy(matchFields(query, fields), ({ field }) => `${field.name} ${field.api[field.side]}`)
+  return [...byMessage.values()].flatMap((places) =>
+    places.map(({ field, ...match }): Ranked => {
+      const { name, type, api, side } = field
+      const about = `${type.replace('[]', 'array of ')} in ${api.name} ${side}, v${formatFieldVersions(field)}`
+      const path = formatFieldPath(field)
+      const place = places.length > 1 && path !== name && { path }
+      return { kind: 'field', name, about, href: fieldHref(field), ...place, ...match }
+    }),
   )
-  const seen = new Set<string>()
-  return fields.flatMap(({ name, api, side, path, type, version, versions }): Ranked[] => {
-    const whole = matchesByName.get(name)
-    const byWord = words.length < 2 ? null : matchFieldAndApi(words, name, `${api.name} ${side}`)
-    const match = whole ?? byWord
-    const key = `${name} ${api.name} ${side}`
-    if (!match || seen.has(key)) return []
-    seen.add(key)
-    const search = `?v=${String(version)}&values=example&side=${side}&at=${path}`
-    const range = versions.hi === api.versions.hi ? `${versions.lo}+` : formatVersions(versions)
-    const about = `${type.replace('[]', 'array of ')} in ${api.name} ${side}, v${range}`
-    const rank = api.brokerVersions ? match.rank : match.rank + RETIRED_PENALTY
-    return [{ kind: 'field', name, about, href: apiHref(api.name, search), ...match, rank }]
-  })
 }
 
-function matchFieldAndApi(words: readonly string[], field: string, api: string): ReturnType<typeof matchName> {
-  // `hot` is no word of FetchSnapshot.
-  const beginsWord = (at: number): boolean => /[A-Z]/.test(api.charAt(at)) || api[at - 1] === ' '
-  const own = words.filter((word) => beginsWord(api.toLowerCase().indexOf(word.toLowerCase())))
-  const rest = words.filter((word) => !own.includes(word)).join('')
-  const match = own.length === 0 || rest === '' ? null : matchName(rest.toLowerCase(), field)
-  // Reject a match inside a word, or `client id` would find ValidateOnly of AlterClientQuotas.
-  return match && match.rank < 6 ? match : null
+/** The page of record sizes, behind an error that it is about. */
+function recordSizeFor(errors: readonly Ranked[]): Ranked[] {
+  const ranks = errors.filter(({ name }) => SIZE_ERRORS.test(name)).map(({ rank }) => rank)
+  if (ranks.length === 0) return []
+  const { id, title: name, about } = REFERENCE.find((article) => article.id === 'record-size')!
+  const rank = Math.max(Math.min(...ranks), MESSAGE_RANK)
+  return [{ kind: 'page', name, about, href: articleHref('reference', id), letters: [], rank }]
 }
 
 /** Finds KIPs by number. Those that changed a message are also found by their description. */

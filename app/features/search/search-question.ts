@@ -1,6 +1,8 @@
 /** The matches for the names inside a question. */
 import { apiHref } from '../../routing/router.ts'
+import { linkToFields } from './cut-list.ts'
 import { findMentions, type Mention } from './find-mentions.ts'
+import { matchFields } from './match-fields.ts'
 import type { SearchIndex } from './search-index.ts'
 import type { Ranked } from './search-match.ts'
 import { searchNames } from './search-names.ts'
@@ -8,7 +10,7 @@ import { searchNames } from './search-names.ts'
 export interface NamesInQuestion {
   /** One match for each name that the question marks as one. */
   readonly marked: readonly Ranked[]
-  /** The same fields in other messages. */
+  /** The same fields in other places. */
   readonly others: readonly Ranked[]
 }
 
@@ -27,10 +29,14 @@ export function searchQuestion(question: string, index: SearchIndex): NamesInQue
     .sort((a, b) => Number(isContext(a)) - Number(isContext(b)))
     .slice(0, MAX_MARKED)
     .map((mention) => listMatches(mention, api, index))
-  return {
-    marked: lists.flatMap((matches) => matches.slice(0, 1)),
-    others: lists.flatMap((matches) => matches.slice(1)).slice(0, MAX_OTHERS),
-  }
+  const repeated = lists.filter((matches) => matches.length > 1)
+  const max = Math.floor(MAX_OTHERS / repeated.length)
+  const others = repeated.flatMap(([first, ...rest]) => {
+    if (rest.length <= max) return rest
+    const { name, rank } = first!
+    return [...rest.slice(0, max), linkToFields(name, matchFields(name, index.fields).length, rank)]
+  })
+  return { marked: lists.flatMap((matches) => matches.slice(0, 1)), others }
 }
 
 /** A field comes first in the message that the question names. */

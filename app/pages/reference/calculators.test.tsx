@@ -96,3 +96,10 @@ test.each(['reference/settings/', 'learn/batching/#keys'])('%s links to the page
   await renderApp(url)
   await waitFor(() => find(':is([id="partitioner.class"], #keys) a[href="reference/partitioner/"]'))
 })
+
+test('Copy link has the key and the count', async () => {
+  const user = await renderApp('reference/partitioner/')
+  await fillIn(user, box('Key'), 'a&b')
+  await user.click(screen.getByRole('button', { name: 'Copy link' }))
+  expect(await navigator.clipboard.readText()).toMatch(/reference\/partitioner\/#1\.key=a%26b&partitions=12$/)
+})

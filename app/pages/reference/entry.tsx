@@ -1,5 +1,6 @@
 /** The parts that reference pages are made of. */
 import type { ReactNode } from 'react'
+import { Prose } from '../../features/article/prose.tsx'
 import { translateMode } from '../../text/translate-mode.ts'
 
 interface ReferenceEntryProps {
@@ -24,6 +25,23 @@ export function ReferenceEntry({ page, id, title = id, fragment, children }: Ref
     </section>
   )
 }
+
+interface TextEntriesProps {
+  readonly page: string
+  readonly sections: readonly { readonly id: string; readonly title: string; readonly texts: readonly string[] }[]
+}
+
+/** Sections of paragraphs, written as `Prose` takes them. */
+export const TextEntries = ({ page, sections }: TextEntriesProps) =>
+  sections.map(({ id, title, texts }) => (
+    <ReferenceEntry key={id} page={page} id={id} title={title}>
+      {texts.map((text) => (
+        <p key={text}>
+          <Prose text={text} />
+        </p>
+      ))}
+    </ReferenceEntry>
+  ))
 
 export function Table({
   columns,
@@ -57,3 +75,11 @@ export function Table({
     </div>
   )
 }
+
+/** It follows a sentence. */
+export const RecordSizeLink = () => (
+  <>
+    {' '}
+    <a href="reference/record-size/">Find the largest value that fits.</a>
+  </>
+)

@@ -5,11 +5,12 @@ import type { SearchIndex } from '../../features/search/search-index.ts'
 import { ExplainedIn } from '../../text/explained-in.tsx'
 import { linkKips } from '../../text/kip-links.tsx'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
-import { ReferenceEntry } from './entry.tsx'
+import { RecordSizeLink, ReferenceEntry } from './entry.tsx'
 import { ErrorCauses } from './error-causes.tsx'
 
 const MAX_UNFOLDED_RULES = 12
 const MAX_APIS = 3
+const SIZE_ERRORS = ['MESSAGE_TOO_LARGE', 'RECORD_LIST_TOO_LARGE']
 
 /** Mistakes in a batch's bytes, which the decoder finds without a rule. */
 const MALFORMED_BATCHES: Readonly<Record<string, string>> = {
@@ -96,6 +97,7 @@ function ErrorEntries({ errors }: SearchIndex) {
           {linkKips(`${meaning} `)}
           {code !== 0 && <b>{`${ROUTINE_LABELS[routine]}. ${isRetriable ? 'Retriable.' : 'Not retriable.'}`}</b>}{' '}
           <ExplainedIn name={name} isBrief />
+          {SIZE_ERRORS.includes(name) && <RecordSizeLink />}
         </p>
         {onlyOlder !== undefined && (
           <p>

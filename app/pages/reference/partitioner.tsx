@@ -5,7 +5,8 @@ import { Prose } from '../../features/article/prose.tsx'
 import { CalculatorBox } from '../../features/calculator/calculator.tsx'
 import { useLinkedInput } from '../../features/calculator/use-linked-input.ts'
 import { COUNT_HINT, EXAMPLE_COUNT, parsePartitionCount, KeyPartitions } from '../../viewer/values/key-partitions.tsx'
-import { ReferenceEntry } from './entry.tsx'
+import { CopyLink } from './copy-link.tsx'
+import { TextEntries } from './entry.tsx'
 
 const EXAMPLE_KEY = 'alice'
 const MAX_SHOWN_BYTES = 32
@@ -63,6 +64,9 @@ function PartitionCalculator() {
           <Prose text={describeKey(bytes)} />
         </p>
       </div>
+      <div className="reference-actions">
+        <CopyLink page="partitioner" input={{ key, partitions }} />
+      </div>
     </div>
   )
 }
@@ -70,14 +74,6 @@ function PartitionCalculator() {
 export const Partitioner = () => (
   <>
     <PartitionCalculator />
-    {SECTIONS.map(({ id, title, texts }) => (
-      <ReferenceEntry key={id} page="partitioner" id={id} title={title}>
-        {texts.map((text) => (
-          <p key={text}>
-            <Prose text={text} />
-          </p>
-        ))}
-      </ReferenceEntry>
-    ))}
+    <TextEntries page="partitioner" sections={SECTIONS} />
   </>
 )

@@ -13,17 +13,21 @@ import { ApiIndex, ApiReference } from './apis/api-reference.tsx'
 import { Calculator } from '../../features/calculator/calculator.tsx'
 import { ReferenceEntry } from './entry.tsx'
 import { ErrorCodes } from './error-codes.tsx'
+import { AllFields } from './fields/all-fields.tsx'
 import { KipList } from './kip-list.tsx'
 import { Partitioner } from './partitioner.tsx'
+import { RecordSize } from './record-size/record-size.tsx'
 import { Settings } from './settings.tsx'
 import { Headers, RecordBatch } from './structures.tsx'
 
 const CONTENTS: Readonly<Record<(typeof REFERENCE)[number]['id'], ComponentType<SearchIndex>>> = {
   '': Overview,
   apis: ApiIndex,
+  fields: AllFields,
   types: WireTypes,
   headers: Headers,
   'record-batch': RecordBatch,
+  'record-size': RecordSize,
   partitioner: Partitioner,
   errors: ErrorCodes,
   settings: Settings,

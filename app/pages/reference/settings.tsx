@@ -17,7 +17,9 @@ import { ExplainedIn } from '../../text/explained-in.tsx'
 import { linkKips } from '../../text/kip-links.tsx'
 import { SETTINGS_BY_OWNER } from '../../text/reference/settings.ts'
 import { termId } from '../../text/reference/glossary.ts'
-import { ReferenceEntry } from './entry.tsx'
+import { RecordSizeLink, ReferenceEntry } from './entry.tsx'
+
+const SIZE_LIMITS = /^(?:max\.request\.size|max\.message\.bytes|message\.max\.bytes)$/
 
 /** For each setting, the errors whose texts name it. */
 function indexErrors({ errors }: SearchIndex): Map<string, Set<string>> {
@@ -62,6 +64,7 @@ export function Settings(index: SearchIndex) {
                 <dd>
                   <p>
                     {linkKips(about)} <ExplainedIn name={name} isBrief />
+                    {SIZE_LIMITS.test(name) && <RecordSizeLink />}
                     {name === 'partitioner.class' && (
                       <a href="reference/partitioner/">Which partition does a key go to?</a>
                     )}

@@ -26,6 +26,12 @@ export const REFERENCE = [
     about: 'Each API has a page with its fields, its errors, its settings and the byte layout of every version.',
   },
   {
+    id: 'fields',
+    title: 'Fields',
+    heading: 'Where does this field occur?',
+    about: 'Every field of every request and response, and which ones hold addresses, topic names and ids.',
+  },
+  {
     id: 'types',
     title: 'Wire types',
     about:
@@ -40,6 +46,12 @@ export const REFERENCE = [
     id: 'record-batch',
     title: 'Record batch format',
     about: 'The batch header, its attributes and the records, field by field.',
+  },
+  {
+    id: 'record-size',
+    title: 'Record size',
+    heading: 'Will this record fit?',
+    about: 'The largest value that a client can send, and the limit that a larger record meets first.',
   },
   {
     id: 'partitioner',

@@ -15,7 +15,7 @@ import { CACHE, JVM_OPTIONS, LIBRARIES } from '../installed.mjs'
 const HERE = import.meta.dirname
 const FOLDER = join(CACHE, 'incident-clients')
 const STREAMS = join(FOLDER, 'kafka-streams-4.4.0.jar')
-const PYTHON = join(FOLDER, 'python', 'bin', 'python')
+export const PYTHON = join(FOLDER, 'python', 'bin', 'python')
 const BYTEWAX_PYTHON = join(FOLDER, 'bytewax', 'bin', 'python')
 const CLASS_PATH = [join(LIBRARIES, '*'), STREAMS, FOLDER].join(delimiter)
 const CLIENTS = ['confluent-kafka==2.16.2', 'kafka-python==3.0.13']

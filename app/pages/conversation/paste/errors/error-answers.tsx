@@ -119,6 +119,13 @@ interface AnswerProps {
   readonly hasFrames: boolean
 }
 
+const isAboutSize = ({ name, condition }: ErrorAnswer): boolean =>
+  name === 'MESSAGE_TOO_LARGE' || name === 'RECORD_LIST_TOO_LARGE' || condition === 'record-too-large'
+
+/** That page does not know how KafkaJS and kafka-python count. */
+const linkToRecordSize = (client: KafkaClient | null): string =>
+  `reference/record-size/${client === null || client.startsWith('kafka') ? '' : `#1.client=${client}`}`
+
 function Answer({ answer, hasFrames }: AnswerProps) {
   const { name, code, meaning, client, causes, place, story } = answer
   return (
@@ -133,6 +140,11 @@ function Answer({ answer, hasFrames }: AnswerProps) {
             </>
           )}
         </Phrase>
+        {isAboutSize(answer) && (
+          <p>
+            <a href={linkToRecordSize(client)}>Find the largest value that fits</a>
+          </p>
+        )}
         {causes.length > 0 && <Causes causes={causes} client={client} />}
         {!hasFrames && (
           <>
