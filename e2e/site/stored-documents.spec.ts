@@ -193,6 +193,8 @@ freshTest('without a storage, Forward still finds the newest edit', async ({ pag
 /** A browser gives the duplicate the URL, the state of the history entry, and a copy of sessionStorage. */
 async function duplicate(page: Page): Promise<Page> {
   const other = await page.context().newPage()
+  // The site would write an entry of its own over the copied one.
+  await other.route('**', (route) => route.fulfill({ contentType: 'text/html', body: '' }), { times: 1 })
   await other.goto(page.url())
   const tab = await page.evaluate(() => ({ state: history.state as unknown, items: JSON.stringify(sessionStorage) }))
   await other.evaluate(({ state, items }) => {
