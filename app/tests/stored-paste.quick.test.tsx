@@ -1,5 +1,5 @@
 /** The laws of a stored paste: its frames reopen as they were, and a secret costs nothing but itself. */
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest'
 import {
   base64Encode,
   encodeFrame,
@@ -12,9 +12,12 @@ import {
   utf8Encode,
 } from '../../codec/index.ts'
 import { sweep } from '../../codec/testdata/levels.ts'
+import { schemaStore } from '../document/schema-store.ts'
 import { isGuessed } from '../features/paste/chosen-spec.ts'
 import type { Paste } from '../features/paste/paste.ts'
 import { PASTE_SAMPLES } from '../features/paste/sample-texts.ts'
+import { loadSample } from '../features/paste/samples.ts'
+import { loadSchemaLibrary } from '../features/schemas/start-schemas.ts'
 import { changeText } from '../pages/conversation/paste/insert-text.ts'
 import { listDocuments } from '../testing/browser-tab.ts'
 import { openDecode } from '../testing/stored-decode.ts'
@@ -260,6 +263,42 @@ it('keeps the real secret through a key beside it, and masks it after its name i
   await typeAt(page, 0, '', 5)
   expect(page.paste.state.text).toBe(`ord=${PASSWORD.replace('m', '')}\n${hexText(HEARTBEAT)}`)
   expect(drawn(page.paste)).toBe(`ord=${'*'.repeat(PASSWORD.length - 1)}\n${hexText(HEARTBEAT)}`)
+})
+
+it('masks what a key has made of a secret by shifting its frame', { tags: 'landing' }, async () => {
+  for (const at of [1, 5, 9, 14]) {
+    const page = await pasted(base64Encode(LOGIN))
+    await typeAt(page, at, '', 1)
+    const tails = page.paste.state.found!.frames.map(({ bytes }) => hexEncode(bytes.subarray(-12, -2)))
+    expect(page.paste.state.found!.frames.filter(({ hasSecrets }) => !hasSecrets)).toEqual([])
+    expect(tails.filter(page.isStored)).toEqual([])
+  }
+})
+
+it('finds no frame after a reload in a line that has not changed', { tags: 'landing' }, async () => {
+  const page = await pasted(`${FORMS.base64!(LOGIN)}\n${ERROR}`)
+  await page.tab.reload()
+  const { text, known, masks } = page.paste.state
+  // As if the reading of the whole text had left this line alone.
+  page.paste.load({ status: 'reading', text: `${text}\n${java('other', HEARTBEAT)}`, known, masks })
+  await page.paste.settled()
+  await typeAt(page, 0, '\n')
+  expect(listBytes(page.paste)).toHaveLength(1)
+  await typeAt(page, page.paste.state.text.indexOf('other'), 'an')
+  expect(listBytes(page.paste)).toHaveLength(2)
+})
+
+it('reopens an edited record of a sample with the sample’s schema', { tags: 'landing' }, async () => {
+  const library = await loadSchemaLibrary()
+  onTestFinished(() => library.returnBorrowed())
+  const page = await pasted(await loadSample(PASTE_SAMPLES.find(({ schema }) => schema)!))
+  const index = page.paste.state.found!.frames.findIndex(({ printed }) => printed?.part === 'value')
+  await page.edit('typed-1', index, 'payload.gauge')
+  await library.returnBorrowed()
+  const [reopened] = await page.openAll()
+  await expect.poll(() => schemaStore.getState().schemas.bound.size).toBeGreaterThan(0)
+  for (const document of listDocuments(reopened!)) document.applySchemas()
+  expect(describeFrames(reopened!).at(-1)!.rows).toContain('payload.gauge "typed-1"')
 })
 
 /** The secret parts are in guillemets. */

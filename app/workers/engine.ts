@@ -30,7 +30,6 @@ import {
   maskQuotation,
   secrecyOfText,
   type TextSecrets,
-  type Range,
   SourceText,
   type FoundFrame as FrameWithRows,
   readPrefix,
@@ -45,6 +44,7 @@ import {
   type InputResult,
   type KnownFrames,
   MAX_MARKED_TEXT,
+  type ReadOptions,
 } from './paste-types.ts'
 import { readPart } from './read-part.ts'
 
@@ -132,16 +132,12 @@ async function readAndJudge(
   return { result, secrets }
 }
 
-interface TextChoices {
-  readonly form?: InputForm | undefined
-  readonly part?: Range | undefined
-  readonly known?: KnownFrames | undefined
-}
+type TextChoices = Pick<ReadOptions, 'part' | 'known' | 'masks'> & { readonly form?: InputForm | undefined }
 
 /** Reads a text as the user chose to, and judges it whole. */
 export async function readText(
   text: string,
-  { form, part, known }: TextChoices,
+  { form, part, known, masks: earlier = [] }: TextChoices,
   step: (message: string) => void,
   sources?: SchemaSources,
 ): Promise<InputResult> {
@@ -150,9 +146,11 @@ export async function readText(
   const found = detected?.result ?? (await (part ? readPart(text, part, known, read) : read(text, known)))
   const whole = await judgeText(text, detected?.secrets)
   const guarded = whole === detected?.secrets || !secrecyOfText(whole) ? found : guardReading(found, whole)
-  return guarded.hasSecrets
-    ? { ...guarded, masks: await (await loadRareParts()).listMasks(text, guarded, whole) }
-    : found
+  if (!guarded.hasSecrets && earlier.length === 0) return found
+  const { listMasks, findLostSecrets } = await loadRareParts()
+  const masks = guarded.hasSecrets ? await listMasks(text, guarded, whole) : []
+  const lost = findLostSecrets(text, earlier, masks, whole)
+  return { ...(lost ? guardReading(guarded, lost) : guarded), masks }
 }
 
 /** `whole` is another reading of the same text, which has shown secrets. */

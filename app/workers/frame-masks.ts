@@ -58,7 +58,8 @@ export function maskFrame(source: SourceText, reading: TextReading, frame: Found
   const mayGoOn = (reading.isRepaired === true || isBroken(frame.worst)) && !printed
   const endsInSecret = (ranges.at(-1)?.end ?? Infinity) >= bytes.length
   if (mayGoOn && endsInSecret) masks.push(...maskRemainder(source, reading, frame, place.end))
-  return { masks, secrets }
+  const secrecy = frame.isUnvetted === true ? 'unvetted' : 'secret'
+  return { masks: masks.map((mask) => ({ ...mask, secrecy })), secrets }
 }
 
 /** The secrets of a printed record that are in no frame. */

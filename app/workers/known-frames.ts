@@ -12,7 +12,9 @@ import {
   type InputChunk,
   int32At,
   isInputProblem,
+  itemAt,
   type Layout,
+  overlaps,
   type ParsedInput,
   type Range,
   sameBytes,
@@ -34,10 +36,11 @@ type Found = Omit<FoundInput, 'frames'> & { readonly frames: FoundInput['frames'
 
 export async function findWithKnown(
   input: string | Uint8Array,
-  { frames: known, isComplete }: KnownFrames,
+  { frames: known, changed }: KnownFrames,
   options: FindOptions,
 ): Promise<Found> {
   const text = typeof input === 'string' ? input : ''
+  const isComplete = changed?.length === 0
   if (isComplete) {
     const found = await findFrames(input, options)
     const unbound = unbind(known, await listFrames(found))
@@ -51,9 +54,16 @@ export async function findWithKnown(
   // As in any text, nothing is decoded while a byte is half typed.
   if (!isComplete && isInputProblem(rest.input) && rest.input.problem === 'odd-digits') return rest
   const parsed = isInputProblem(rest.input) ? undefined : rest.input
-  // What is left around the known frames, such as brackets, can look like a value.
-  const isAdded = ({ chunk, isTextGuessed, sure }: Frame): boolean =>
-    (sure || !isTextGuessed) && (parsed!.chunks[chunk] ?? parsed!.documents![0]!).extent !== undefined
+  const source = new SourceText(text)
+  const lines = changed?.map(({ start, end }) => ({
+    start: source.lineStart(source.lineAt(start)),
+    end: source.lineEnd(source.lineAt(end)),
+  }))
+  // Without the known frames, other lines can look like bytes, and what is left around them like a value.
+  const isAdded = ({ chunk, isTextGuessed, sure }: Frame): boolean => {
+    const { extent } = itemAt(parsed!, chunk)!
+    return (sure || !isTextGuessed) && extent !== undefined && (!lines || overlaps(lines, extent.start, extent.end))
+  }
   const added = isComplete ? [] : (await listFrames(rest)).map((frame) => (isAdded(frame) ? frame : undefined))
   const readable = added.some(Boolean) ? parsed : undefined
   const merged: ParsedInput = {
@@ -62,7 +72,7 @@ export async function findWithKnown(
     capture: undefined,
     understood: undefined,
     chunks: [...known.map(toChunk), ...(readable?.chunks ?? [])],
-    skipped: readable ? subtract(readable.skipped, blocks) : skipLines(text, blocks),
+    skipped: readable ? subtract(readable.skipped, blocks) : skipLines(source, blocks),
     alternatives: [],
   }
   return { ...rest, input: merged, frames: await pairAcross(mergeFrames(merged, known, added)) }
@@ -101,8 +111,8 @@ function unbind(known: readonly KnownFrame[], found: readonly Frame[]): Frame[] 
 }
 
 /** The lines of a text without bytes, apart from the parts that known frames have. */
-function skipLines(text: string, blocks: readonly Range[]): InputSkip[] {
-  const source = new SourceText(text)
+function skipLines(source: SourceText, blocks: readonly Range[]): InputSkip[] {
+  const { text } = source
   return subtract([{ start: 0, end: text.length }], blocks).flatMap(({ start, end }) => {
     const part = text.slice(start, end)
     const from = start + part.search(/\S|$/)

@@ -11,6 +11,7 @@ import type {
   FrameSpec,
   KafkaClient,
   SchemaSources,
+  Secrecy,
   StrayLines,
 } from '../../codec/index.ts'
 
@@ -57,14 +58,16 @@ export type KnownFrame = FoundFrame & { readonly place: FramePlace }
 export interface KnownFrames {
   /** At least one. */
   readonly frames: readonly KnownFrame[]
-  /** Whether the text has no others. */
-  readonly isComplete: boolean
+  /** What has changed since they were stored. Only those lines can have other frames; with null, all can. */
+  readonly changed: readonly Range[] | null
 }
 
 /** Characters of a text that hold a secret. It is stored, so its property names must not change. */
 export interface TextMask extends Range {
   /** What spells a masked byte there, such as `2a`. Without it, a frame cannot be read from the masked text. */
   readonly fill?: string | undefined
+  /** Set if they are bytes of a frame: why that masks them. */
+  readonly secrecy?: Secrecy | undefined
 }
 
 /** A printed record's key and value are separate frames. Any other frame counts as a value alone. */
@@ -127,6 +130,8 @@ export interface ReadOptions {
   /** The part of the text that has come from outside the page since it was last read. */
   readonly pasted?: Range | undefined
   readonly known?: KnownFrames | undefined
+  /** What earlier readings have masked. */
+  readonly masks?: readonly TextMask[] | undefined
 }
 
 /** What the page knows about a frame besides its bytes. */

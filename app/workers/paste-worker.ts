@@ -11,11 +11,11 @@ function createApi(page: Endpoint) {
   async function read(
     input: string | Blob,
     form: InputForm | undefined,
-    { schemas, part, pasted, known }: ReadOptions,
+    { schemas, part, pasted, known, masks }: ReadOptions,
   ): Promise<InputResult> {
     const step = (message: string): void => void emitStep(message)
     if (typeof input === 'string')
-      return markWords(input, await readText(input, { form, part, known }, step, schemas), pasted)
+      return markWords(input, await readText(input, { form, part, known, masks }, step, schemas), pasted)
     return readInput(new Uint8Array(await input.arrayBuffer()), form, step, schemas, known)
   }
   return { read, readBytes, holdsFrame, diagnoseFrame, installMessageFiles }

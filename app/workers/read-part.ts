@@ -15,7 +15,7 @@ export async function readPart(
   const shift = part.start - blankLines.length
   const isInPart = ({ start, end }: Range): boolean => start < part.end && part.start < end
   const frames = known?.frames.flatMap((frame) => (isInPart(frame.place.range) ? moveFrame(frame, -shift) : [])) ?? []
-  const own = frames.length > 0 ? { frames, isComplete: false } : undefined
+  const own = frames.length > 0 ? { frames, changed: null } : undefined
   const found = await read(blankLines + text.slice(part.start, part.end), own)
 
   const indent = part.start - before.lastIndexOf('\n') - 1

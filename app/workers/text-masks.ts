@@ -10,6 +10,7 @@ import {
   mergeSecrets,
   type Range,
   SourceText,
+  strongestOf,
   subtract,
   type TextSecrets,
   utf8Decode,
@@ -39,6 +40,24 @@ export async function listMasks(text: string, found: InputResult, whole: TextSec
   const masks = [...inFrames, ...subtract(inWords, coverBytes(text, inFrames))]
   const maskIn = findOverlap(mergeSecrets(masks))
   return [...masks, ...whole.places.filter((place) => !maskIn(place))].filter(({ start, end }) => start < end)
+}
+
+/**
+ * A keystroke can shift a frame so that nothing recognises its secret any more. What is read from those characters then
+ * is another reading of the secret. Undefined if each of the `earlier` masks is still found, or covers only asterisks.
+ */
+export function findLostSecrets(
+  text: string,
+  earlier: readonly TextMask[],
+  masks: readonly TextMask[],
+  { parsed, frames }: TextSecrets,
+): TextSecrets | undefined {
+  const maskIn = findOverlap(mergeSecrets(masks))
+  const isFilled = ({ start, end }: Range): boolean => /^(?:[* ]|2a|42)*$/.test(text.slice(start, end))
+  const places = earlier.filter((mask) => !maskIn(mask) && !isFilled(mask))
+  const inBytes = strongestOf(places.map(({ secrecy }) => secrecy))
+  const masked = frames.filter(({ hasSecrets }) => hasSecrets)
+  return inBytes && { parsed, frames: masked, places, encodedPlaces: places, inBytes, inWords: false }
 }
 
 /** The masked bytes, with the separators between them. */

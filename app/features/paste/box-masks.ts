@@ -45,8 +45,10 @@ export function breaksMaskedFrame(known: KnownFrames | null, masks: readonly Box
   return known?.frames.some((frame) => isInside(splice, frame) && isUnreadable(frame, left)) === true
 }
 
-export const toKnown = (frames: readonly KnownFrame[] = [], isComplete = false): KnownFrames | null =>
-  frames.length === 0 ? null : { frames, isComplete }
+export const toKnown = (
+  frames: readonly KnownFrame[] = [],
+  changed: KnownFrames['changed'] = null,
+): KnownFrames | null => (frames.length === 0 ? null : { frames, changed })
 
 /** A frame whose own text is changed or continued is read from that text again. */
 export function moveKnown(
@@ -57,6 +59,16 @@ export function moveKnown(
 ): KnownFrames | null {
   const isContinued = (frame: KnownFrame): boolean =>
     splice.start === frame.place.block.end && /^./.test(inserted) && !isUnreadable(frame, masks)
-  const kept = known?.frames.filter((frame) => !isInside(splice, frame) && !isContinued(frame))
-  return toKnown(kept?.map((frame) => (frame.place.block.start < splice.end ? frame : moveFrame(frame, splice.growth))))
+  if (!known) return null
+  const { start, end, growth } = splice
+  const { kept = [], released = [] } = Object.groupBy(known.frames, (frame) =>
+    isInside(splice, frame) || isContinued(frame) ? 'released' : 'kept',
+  )
+  const move = (at: number): number => (at <= start ? at : Math.max(end, at) + growth)
+  const earlier = [...(known.changed ?? []), ...released.map(({ place }) => place.block)]
+  const moved = earlier.map((range) => ({ start: move(range.start), end: move(range.end) }))
+  return toKnown(
+    kept.map((frame) => (frame.place.block.start < end ? frame : moveFrame(frame, growth))),
+    known.changed && [...moved, { start, end: end + growth }],
+  )
 }

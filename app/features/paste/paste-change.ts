@@ -77,7 +77,7 @@ export function bindText({ masks, known, part, unjudged }: Pasted, found: InputR
   const keepsKnown = part !== null || found.frames.length === 0
   return {
     masks: renewMasks(masks, found.masks, unjudged !== null),
-    known: keepsKnown ? known : toKnown(bound, known?.isComplete),
+    known: keepsKnown ? known : toKnown(bound, known?.changed),
   }
 }
 

@@ -286,7 +286,7 @@ export class Paste {
 
   #read(onRead?: (frames: readonly FoundFrame[]) => void): void {
     this.#halt()
-    const { text, file, form, linkedForm, part, unjudged, known } = this.state
+    const { text, file, form, linkedForm, part, unjudged, known, masks } = this.state
     const stop = new AbortController()
     const finish = (found: InputResult): void => {
       if (stop.signal.aborted) return
@@ -305,6 +305,7 @@ export class Paste {
       signal: stop.signal,
       part: part ?? undefined,
       known: known ?? undefined,
+      masks: masks.filter(({ kind, secrecy }) => kind === 'lasting' && secrecy),
       pasted: unjudged === 'all' ? undefined : (unjudged ?? undefined),
       schemas: schemaStore.getState().sources,
       onStep: (step) => this.#store.setState({ step }),

@@ -1,4 +1,5 @@
 /** Opens a sample text, with its schema. */
+import { schemaStore } from '../../document/schema-store.ts'
 import { loadSchemaLibrary } from '../schemas/start-schemas.ts'
 import { activePaste } from './active-paste.ts'
 import { PASTE_SAMPLES, type PasteSample } from './sample-texts.ts'
@@ -22,8 +23,13 @@ export async function loadSample({ text, schema }: PasteSample): Promise<string>
   return text
 }
 
-/** Borrows the schema again if a text that the user returns to is a sample. */
-export function reloadSample(text: string): void {
-  const sample = PASTE_SAMPLES.find((one) => one.text === text)
-  if (sample) void loadSample(sample)
+/** Borrows the schema again if a text that the user returns to is a sample, or has the frames of the one with `title`. */
+export function reloadSample(text: string, title?: string): void {
+  const sample = PASTE_SAMPLES.find((one) => one.text === text || one.title === title)
+  if (sample) void loadSample({ ...sample, text })
 }
+
+/** The title of the sample whose schema is in use. */
+export const nameBorrowedSample = (): string | undefined =>
+  PASTE_SAMPLES.find(({ schema }) => schemaStore.getState().sources.files.some(({ text }) => text === schema?.text))
+    ?.title

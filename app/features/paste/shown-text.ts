@@ -131,7 +131,10 @@ export function writeEdits(pasted: ReadText, documents: FrameDocuments): ShownTe
     text,
     found: pasted.found,
     masks: shifts.length === 0 ? masks : masks.map(move),
-    known: shifts.length === 0 ? pasted.known : toKnown(pasted.known?.frames.map(moveFrame)),
+    known:
+      shifts.length === 0
+        ? pasted.known
+        : toKnown(pasted.known?.frames.map(moveFrame), pasted.known?.changed?.map(move)),
     documents,
     outdated,
     spansOf,

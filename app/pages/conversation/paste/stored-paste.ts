@@ -19,6 +19,7 @@ import { toKnown } from '../../../features/paste/box-masks.ts'
 import { mayKeepText } from '../../../features/paste/keeping.ts'
 import { findSelectedItem } from '../../../features/paste/paste-items.ts'
 import type { Paste, Pasted } from '../../../features/paste/paste.ts'
+import { nameBorrowedSample, reloadSample } from '../../../features/paste/samples.ts'
 import { listAllMasks } from '../../../features/paste/shown-text.ts'
 import { PASTE_HREF } from '../../../routing/router.ts'
 import { withFills } from '../../../workers/masked-text.ts'
@@ -53,7 +54,11 @@ interface StoredPaste extends Pick<Pasted, 'form'>, PasteView {
   readonly part?: Pasted['part']
   readonly linkedForm?: Pasted['linkedForm']
   /** Set if it has only the frames of what was pasted. With a `reading`, `input` is then empty. */
-  readonly derived?: { readonly tabText?: string | undefined; readonly isFile?: boolean }
+  readonly derived?: {
+    readonly tabText?: string | undefined
+    readonly isFile?: boolean
+    readonly sample?: string | undefined
+  }
   readonly reading?: StoredReading
   readonly masks?: readonly TextMask[]
   readonly keeping?: Pasted['keeping']
@@ -188,7 +193,7 @@ function writeWhole(draft: PasteDraft, writer: FrameWriter, place: 'record' | 't
   const { text, file, form, linkedForm, part, keeping, found, frames, selected, selectedError, field } = draft
   const isApproved = place === 'record' && keeping === 'approved'
   if (isApproved) for (const [{ bytes }, state] of frames) allowUnvetted(state?.unedited?.bytes ?? bytes)
-  const masks = draft.masks.map(({ start, end, fill }) => ({ start, end, fill }))
+  const masks = draft.masks.map(({ kind: _, ...mask }) => mask)
   const [placer, indexes] = [createPlacer(text, found!, masks.length > 0), indexFrames(frames)]
   const { kept, edited } = writeFrames(frames, writer, (frame) => placer(frame, indexes.get(frame)!))
   const input = file ?? (text === '' ? frames[0]![0] : isApproved ? text : withFills(text, masks))
@@ -234,7 +239,7 @@ function writeDerived(draft: PasteDraft, frames: readonly Frame[], writer: Frame
     input: '',
     form: null,
     keeping: 'typed',
-    derived: { tabText, isFile: draft.file !== null },
+    derived: { tabText, isFile: draft.file !== null, sample: nameBorrowedSample() },
     reading: writeReading(kept, false),
     edited,
     selected: Math.max(0, selected),
@@ -250,14 +255,14 @@ function measureInput(input: StoredPaste['input']): number {
 /** Without a `reading`, the frames are searched for. */
 function readInput({ reading, derived, masks }: StoredPaste, input: string | File): Partial<Pasted> {
   const frames = reading ? readFrames(reading) : []
-  const known = toKnown(frames, !reading?.isPartial)
+  const known = toKnown(frames, reading?.isPartial ? null : [])
   if (derived?.isFile && known) {
     const parts = frames.map(({ bytes }) => new Uint8Array(bytes))
     return { file: new File(parts, 'Masked bytes'), known }
   }
   if (derived && known) {
     const inHex = placeInHex(frames, 3 * sumOf(frames, ({ bytes }) => bytes.length) <= MAX_MARKED_TEXT)
-    return { text: inHex.text, known: toKnown(inHex.frames, true) }
+    return { text: inHex.text, known: toKnown(inHex.frames, []) }
   }
   if (input instanceof File) return { file: input, known }
   return { text: input, known, ...(masks && { masks: masks.map((mask) => ({ ...mask, kind: 'lasting' })) }) }
@@ -280,6 +285,7 @@ async function showStored(paste: Paste, { info, content }: StoredDocument, isFir
   else if (input instanceof Blob) paste.load({ ...start, text: await input.text() })
   else paste.restoreFrame(input, isEdited)
   const { text } = paste.state
+  if (stored.derived?.sample !== undefined) reloadSample(text, stored.derived.sample)
   await paste.settled()
   const { found } = paste.state
   if (paste.state.document !== document) return 'whole'
