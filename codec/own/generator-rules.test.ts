@@ -13,6 +13,17 @@ it.each(DRAFT_CASES)('uses a draft with $name, and warns only if Kafka would not
   else expect(problems[0]).toMatchObject({ severity: 'warning', message: expect.stringContaining(rule) as string })
 })
 
+it.each([
+  ['010', 1],
+  ['07', 0],
+  ['0x10', 0],
+])('warns of the default %s only if Java reads another number', (text, count) => {
+  const [request, response] = DRAFT_CASES.find(({ name }) => name === 'no flexible version')!.files
+  const files = [{ ...request!, text: request!.text.replace('"int16"', `"int16", "default": "${text}"`) }, response!]
+  const messages = compileMessages(files).problems.map(({ message }) => message)
+  expect(messages).toEqual(Array(count).fill(expect.stringContaining('octal')))
+})
+
 it('gives a file one warning, with the line of the first rule', () => {
   const text = DRAFT.text.replace('"LagMs"', '"Lag_ms"')
   expect(compileMessages([{ ...DRAFT, text }]).problems).toMatchObject([

@@ -6,7 +6,7 @@ import { apiName } from '../catalog/api-keys.ts'
 import { type ApiInfo, getApi } from '../catalog/apis.ts'
 import { withCatalog } from '../catalog/own-catalog.ts'
 import type { SchemaProblem } from '../nested/values/types.ts'
-import type { FieldReader } from '../schema/types.ts'
+import type { FieldReader, FieldSchema } from '../schema/types.ts'
 import type { CompiledMessages, UsedFile } from './compile-messages.ts'
 import { isRenamed } from './draft-names.ts'
 import { type DecidingFile, formatVersionList } from './own-api.ts'
@@ -36,11 +36,24 @@ function describeTakenKey({ apiKey, draft }: ApiInfo, clash: string | undefined)
   return clash === undefined ? taken : `${taken} ${clash}, so name this API by its key.`
 }
 
+function describeOctalDefault({ schema }: DecidingFile): string | undefined {
+  const isOctal = ({ type, default: text = '' }: FieldSchema): boolean =>
+    type.includes('int') && /^-?0+[1-7][0-7]+$/.test(text)
+  const findIn = (fields: readonly FieldSchema[] = []): FieldSchema[] =>
+    fields.flatMap((field) => (isOctal(field) ? field : findIn(field.fields)))
+  const [field] = [schema, ...schema.commonStructs].flatMap(({ fields }) => findIn(fields))
+  return field && `The default of ${field.name} is decimal here, but octal in Kafka's Java. Remove its leading zero.`
+}
+
 /** Call it while no own catalog is in use. `clash` says who else has a draft's name. */
 export function listWarnings(files: readonly DecidingFile[], api: ApiInfo, clash?: string): SchemaProblem[] {
   const firstRenamed = files.find(isRenamed)
   return files.flatMap((file) => {
-    const messages = [describeLosses(file), file === firstRenamed ? describeTakenKey(api, clash) : undefined]
+    const messages = [
+      describeLosses(file),
+      describeOctalDefault(file),
+      file === firstRenamed ? describeTakenKey(api, clash) : undefined,
+    ]
     return [
       ...messages.flatMap((message): SchemaProblem[] =>
         message === undefined ? [] : [{ file: file.source.name, severity: 'warning', message }],
