@@ -44,6 +44,8 @@ export const fitsInLink = (input: CalculatorInput): boolean =>
 /** Whether the URL opens at the calculator that has these parameters. */
 export const leadsLink = (names: readonly string[]): boolean => names.includes(readParameters()[0]?.[0] ?? '')
 
+const keepAll = (input: CalculatorInput): CalculatorInput => input
+
 /** What each calculator showed last, by its first parameter. */
 const lastShown = new Map<string, { readonly visit: number; readonly path: string; readonly input: CalculatorInput }>()
 
@@ -58,8 +60,14 @@ function findInput(names: readonly string[], visit: Visit): CalculatorInput {
   return isSamePage ? last.input : {}
 }
 
-/** The input of the calculator whose parameters are `names`, and a setter that replaces all of it. */
-export function useLinkedInput(names: readonly string[]): readonly [CalculatorInput, (input: CalculatorInput) => void] {
+/**
+ * The input of the calculator whose parameters are `names`, and a setter that replaces all of it. `toLinked` gives the
+ * part of an input that the URL and the history may have.
+ */
+export function useLinkedInput(
+  names: readonly string[],
+  toLinked = keepAll,
+): readonly [CalculatorInput, (input: CalculatorInput) => void] {
   // Back, Forward and a link to a heading begin a new visit, which looks for the input again.
   const visit = useVisit()
   const [input, setInput] = useState(() => findInput(names, visit))
@@ -67,17 +75,20 @@ export function useLinkedInput(names: readonly string[]): readonly [CalculatorIn
   useEffect(() => {
     lastShown.set(id, { visit: visit.id, path: currentUrl().pathname, input })
     const stored = currentEntry()?.calculators
-    const kept = linkToInput(input) === '' ? {} : input
+    const linked = toLinked(input)
+    const kept = linkToInput(linked) === '' ? {} : linked
     const isInUrl = readParameters().some(([name]) => name in input)
-    const isNeeded = stored?.[id] !== undefined || (!isInUrl && kept === input)
+    const isNeeded = stored?.[id] !== undefined || (!isInUrl && kept === linked)
     if (isNeeded) replaceEntry(visit, { calculators: { ...stored, [id]: kept } })
-  }, [id, input, visit])
+  }, [id, input, visit, toLinked])
   const change = (next: CalculatorInput): void => {
     setInput(next)
     const others = readParameters().filter(([name]) => !names.includes(name))
-    const fits = fitsInLink(next)
-    if (fitsInLink(input) && !fits) warn('This input is too long for a link, so the page’s URL leaves it out.')
-    replaceUrl({ hash: formatFragment(fits ? [...listParameters(next), ...others] : others) })
+    const linked = toLinked(next)
+    const fits = fitsInLink(linked)
+    if (fitsInLink(toLinked(input)) && !fits)
+      warn('This input is too long for a link, so the page’s URL leaves it out.')
+    replaceUrl({ hash: formatFragment(fits ? [...listParameters(linked), ...others] : others) })
   }
   return [useIsHydrated() ? input : {}, change]
 }

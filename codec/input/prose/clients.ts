@@ -4,7 +4,7 @@ import type { KafkaClient } from '../../catalog/settings/client-setting.ts'
 /** What only each client prints. Those that wrap another, or quote a broker's Java exception, come first. */
 const SIGNS: Readonly<Record<KafkaClient, RegExp>> = {
   librdkafka:
-    /rd_?kafka|RD_KAFKA|RdKafka|%\d\|\d{9,10}\.\d{3}\||\[thrd:|\bLocal: (?:Broker|All broker|Message timed|Timed out|Queue full|Unknown (?:topic|partition)|Maximum app|Host res)|KafkaError\{|[cC]onfluent[._-][kK]afka|\bk(?:afka)?cat\b/,
+    /rd_?kafka|RD_KAFKA|RdKafka|%\d\|\d{9,10}\.\d{3}\||\[thrd:|\bLocal: (?:Broker|All broker|Message timed|Timed out|Queue full|Unknown (?:topic|partition)|Maximum app|Host res)|KafkaError\{|[cC]onfluent[._-][kK]afka|\bk(?:afka)?cat\b|% (?:ERROR: Failed to produce|Delivery failed for) message/,
   kafkajs: /kafkajs/i,
   sarama:
     /sarama|kafka server: |configured Producer\.MaxMessageBytes|kafka: (?:client has run out|error while consuming)|\bclient\/(?:metadata|brokers|coordinator) /i,

@@ -40,9 +40,15 @@ test('an emptied filter leaves the URL, without a warning', async () => {
 })
 
 test.each([
-  ['name=zzzz', 'No field matches these filters.'],
+  ['name=zzzz', 'No field matches these filters. Those of headers, such as correlation_id, are not listed.'],
   ['since=9.9', 'This link has an unknown value for “New since”. Choose one.'],
 ])('says why %s has no rows', async (input, text) => {
   await renderApp(`reference/fields/#1.${input}`)
   expect([count(), messages()]).toEqual([text, []])
+})
+
+test('the text on proxies links to their list', async () => {
+  await renderApp('reference/fields/')
+  await renderApp(screen.getByRole('link', { name: 'lists them' }).getAttribute('href')!)
+  expect(count()).toBe('16 fields in 7 messages')
 })

@@ -24,7 +24,7 @@ const SECTIONS = [
     id: 'proxy',
     title: 'What a proxy must rewrite',
     texts: [
-      'Clients connect to the addresses that responses name. So a proxy must rewrite each broker address in a response, or clients go around it. To list them, choose “Broker address” and “Responses” in the filters. The [tap](/manual/tap/) rewrites exactly these.',
+      'Clients connect to the addresses that responses name. So a proxy must rewrite each broker address in a response, or clients go around it. The table [lists them](fields/#1.holds=broker-address&side=response). The [tap](/manual/tap/) rewrites exactly these.',
       'A controller’s address matters only to a proxy in front of controllers. An application’s address is that of a Kafka Streams instance or a Connect worker, and a client’s host is where a connection comes from. Neither leads to a broker. The values of configs, such as `advertised.listeners`, and error messages can name brokers too. They are not listed.',
     ],
   },
@@ -74,7 +74,8 @@ const Row = memo(function Row({ row }: { readonly row: FieldRow }) {
 function describeRows(rows: readonly FieldRow[], input: CalculatorInput): string {
   const [unknown] = findUnknownFilters(input)
   if (unknown) return `This link has an unknown value for “${unknown.label}”. Choose one.`
-  if (rows.length === 0) return 'No field matches these filters.'
+  if (rows.length === 0)
+    return 'No field matches these filters. Those of headers, such as correlation_id, are not listed.'
   const messages = new Set(rows.map(({ message }) => message)).size
   const since = input.since ? `, which Kafka ${input.since} did not have yet` : ''
   return `${formatCount(rows.length, 'field')} in ${formatCount(messages, 'message')}${since}`

@@ -24,6 +24,14 @@ export const PARAMETERS = [
   ...unique(SIZE_CLIENTS.flatMap(listSizeLimits).map(({ name }) => name)),
 ]
 
+/** A record's text can be pasted into any box, and must not reach the URL. */
+export const keepSizes = (input: CalculatorInput): CalculatorInput =>
+  Object.fromEntries(
+    Object.entries(input).filter(
+      ([name, text = '']) => name === 'client' || name === 'codec' || !/[^\d\s,_+;]/.test(text),
+    ),
+  )
+
 export interface Reading {
   readonly client: SizeClient
   /** What each box shows: its input, or its default. */

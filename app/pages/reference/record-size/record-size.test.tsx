@@ -1,6 +1,7 @@
 import { screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { currentEntry, currentUrl } from '../../../routing/browser-history.ts'
+import { paste } from '../../../testing/decode-page.ts'
 import { expectText, fillIn, find, findAll, renderApp, textOf } from '../../../testing/render-app.tsx'
 
 const PAGE = 'reference/record-size/'
@@ -69,6 +70,25 @@ test('of a pasted value only its sizes are kept, and they give the same answer',
   expect(answer()).toBe(said)
   await again.selectOptions(box('Codec'), 'lz4')
   expect(textOf(remarks())).toContain('To estimate lz4, paste the value.')
+})
+
+test('a text in a box for sizes reaches neither the URL nor the history', async () => {
+  const user = await renderApp(PAGE)
+  expect(textOf(remarks())).toContain('is an example')
+  await fillIn(user, box('Key bytes'), '7')
+  await fillIn(user, box('Value bytes'), 'password=hunter2')
+  expect([box('Value bytes').value, currentUrl().hash]).toEqual(['password=hunter2', '#1.key=7'])
+  await user.click(screen.getByRole('button', { name: 'Copy link' }))
+  expect(JSON.stringify([currentEntry(), await navigator.clipboard.readText()])).not.toContain('hunter2')
+})
+
+test.each([
+  '% ERROR: Failed to produce message (1100000 bytes): Broker: Message size too large',
+  '% Delivery failed for message: Broker: Message size too large',
+])('kcat’s error leads to the limits of librdkafka: %s', async (line) => {
+  await paste(line)
+  const link = await screen.findByRole('link', { name: 'Find the largest value that fits' })
+  expect(link.getAttribute('href')).toBe(`${PAGE}#1.client=librdkafka`)
 })
 
 test('the editor gets such a record, up to a size', async () => {

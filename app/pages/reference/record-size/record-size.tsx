@@ -25,7 +25,7 @@ import { Choice } from '../choice.tsx'
 import { CopyLink } from '../copy-link.tsx'
 import { Table } from '../entry.tsx'
 import { describeFit, listRemarks } from './describe-fit.ts'
-import { PARAMETERS, readQuestion } from './read-question.ts'
+import { keepSizes, PARAMETERS, readQuestion } from './read-question.ts'
 import { SizeBar } from './size-bar.tsx'
 import { SizeNotes } from './size-notes.tsx'
 import { usePastedValue } from './use-pasted-value.ts'
@@ -50,10 +50,11 @@ function openInEditor({ records, request }: FitQuestion): void {
 }
 
 function RecordSizeCalculator() {
-  const [input, setInput] = useLinkedInput(PARAMETERS)
+  const [input, setInput] = useLinkedInput(PARAMETERS, keepSizes)
   const { text, isMeasuring, setText, change } = usePastedValue(input, setInput)
   const { client, texts, problems, question } = readQuestion(input)
   const fit = question && judgeFit(question)
+  const example = input.value === undefined ? ['This value’s size is an example: enter your own.'] : []
   const id = useId()
   const renderBox = (
     name: string,
@@ -131,7 +132,11 @@ function RecordSizeCalculator() {
               <Prose text={describeFit(fit)} />
             </p>
             <p className="size-remarks">
-              <Prose text={isMeasuring ? 'Compressing…' : listRemarks(question, fit, texts.codec!).join(' ')} />
+              <Prose
+                text={
+                  isMeasuring ? 'Compressing…' : [...example, ...listRemarks(question, fit, texts.codec!)].join(' ')
+                }
+              />
             </p>
           </>
         )}
@@ -141,7 +146,7 @@ function RecordSizeCalculator() {
         <Button variant="line" disabled={!question || !canOpen(question)} onClick={() => openInEditor(question!)}>
           Open in editor
         </Button>
-        <CopyLink page="record-size" input={input} />
+        <CopyLink page="record-size" input={keepSizes(input)} />
         <span className="reference-note">
           {`The editor gets uncompressed filler bytes: up to ${MAX_OPENED_MIB} MiB, and ${formatNumber(MAX_OPENED_PARTS)} records and headers.`}
         </span>

@@ -43,7 +43,8 @@ export function SizeBar({ question, fit }: { readonly question: FitQuestion; rea
         )
       })}
       <figcaption>
-        Sizes are in bytes, and small parts are drawn wider than they are. The payload is keys, values and headers.
+        Sizes are in bytes, and small parts are drawn wider than they are. The payload is keys, values and headers. A
+        client can count more than is sent: see Limits below.
       </figcaption>
     </figure>
   )
