@@ -11,6 +11,8 @@ export interface PlantedMistake {
   readonly id: string
   /** Part of that report. */
   readonly words: string
+  /** The check to run, if the one that reports it sends nothing. */
+  readonly only?: string
   readonly isWarning?: boolean
   /** By API. Changes the body before the broker gets it. */
   readonly requests?: Readonly<Record<string, (body: Struct, version: number) => unknown>>
@@ -208,7 +210,79 @@ export const PLANTED_MISTAKES: readonly PlantedMistake[] = [
   {
     id: 'consistency',
     words: 'not in IsrNodes',
+    only: 'topic',
     isWarning: true,
     responses: { Metadata: set('isrNodes', []) },
   },
+  {
+    id: 'consistency',
+    words: 'partitionLeaderEpoch is -1, but should be 0',
+    only: 'fetch',
+    isWarning: true,
+    responses: {
+      Fetch(body) {
+        for (const one of findStructs(body, 'records')) {
+          const bytes = Buffer.from(one.records as Uint8Array)
+          if (bytes.length > 0) bytes.writeInt32BE(-1, 12)
+          one.records = new Uint8Array(bytes)
+        }
+      },
+    },
+  },
+  { id: 'metadata', words: 'ControllerId is -1', responses: { Metadata: set('controllerId', -1) } },
+  {
+    id: 'produce',
+    words: 'LogAppendTimeMs is 1800000000000, but DescribeConfigs says CreateTime',
+    responses: { Produce: set('logAppendTimeMs', 1_800_000_000_000n) },
+  },
+  {
+    id: 'timestamp',
+    words: 'offsetsForTimes',
+    responses: { ListOffsets: set('offset', 16n, -1n) },
+  },
+  {
+    id: 'commit-values',
+    words: 'the leader epoch that was committed',
+    isWarning: true,
+    responses: { OffsetFetch: set('committedLeaderEpoch', -1) },
+  },
+  {
+    id: 'transaction',
+    words: 'the search ends before the last stable offset',
+    isWarning: true,
+    requests: {
+      ListOffsets: (body) => has(body, 'timestamp', (time) => Number(time) >= 0) && set('isolationLevel', 0)(body),
+    },
+  },
 ]
+
+/** By API, wrong values of fields. They are planted all at once, and `consistency` must name each. */
+const WRONG_FIELDS: Readonly<Record<string, Struct>> = {
+  ApiVersions: { finalizedFeaturesEpoch: -1n },
+  Metadata: { isInternal: false, topicAuthorizedOperations: 0, clusterAuthorizedOperations: 0 },
+  DescribeTopicPartitions: { leaderEpoch: 7 },
+  DescribeCluster: { clusterId: 'other', controllerId: -1, isFenced: true, rack: 'other' },
+  Produce: { logStartOffset: -1n },
+  Fetch: { logStartOffset: -1n },
+  ListOffsets: { leaderEpoch: -1 },
+  OffsetForLeaderEpoch: { leaderEpoch: -1 },
+  JoinGroup: { protocolType: null, skipAssignment: true },
+  SyncGroup: { protocolName: null },
+  DescribeGroups: { clientHost: '', clientId: '', authorizedOperations: -(2 ** 31) },
+  ConsumerGroupDescribe: { groupEpoch: 0, assignorName: '', subscribedTopicNames: [], memberType: -1 },
+  CreateTopics: { numPartitions: -1, replicationFactor: -1, configSource: -1 },
+  DescribeConfigs: { configType: 0, configSource: 0, readOnly: true, synonyms: [], documentation: null },
+}
+
+export const FIELD_MISTAKES = {
+  /** As the API and the start of the finding, such as `Fetch` and `LogStartOffset is`. */
+  findings: Object.entries(WRONG_FIELDS).flatMap(([api, fields]) =>
+    Object.keys(fields).map((name) => [api, `${name[0]!.toUpperCase()}${name.slice(1)} is`] as const),
+  ),
+  responses: Object.fromEntries(
+    Object.entries(WRONG_FIELDS).map(([api, fields]) => [
+      api,
+      (body: Struct) => Object.entries(fields).forEach(([name, value]) => set(name, value)(body)),
+    ]),
+  ),
+}

@@ -24,6 +24,12 @@ function hasGap(log: readonly Stored[], batch: Buffer): boolean {
   return sequence >= 0 && sequence !== (last ? last.readInt32BE(53) + last.readInt32BE(57) : 0)
 }
 
+const isFenced = (log: readonly Stored[], batch: Buffer): boolean =>
+  log.some(
+    ({ bytes }) =>
+      bytes.readBigInt64BE(43) === batch.readBigInt64BE(43) && bytes.readInt16BE(51) > batch.readInt16BE(51),
+  )
+
 export class MemoryLogs {
   readonly partitions: Stored[][] = [[], []]
   /** A batch that another producer appends before each request. */
@@ -79,7 +85,7 @@ export class MemoryLogs {
         return body.acks === 0 && !traits.has('answers-acks-0') ? undefined : { responses }
       }
       case 'Fetch':
-        return { responses: eachPartition((topic, one) => this.#fetch(topic, one)) }
+        return { responses: eachPartition((topic, one) => this.#fetch(topic, one, body.maxBytes as number)) }
       case 'ListOffsets':
         return { topics: eachPartition((topic, one) => this.#listOffset(topic, one)) }
       case 'InitProducerId':
@@ -90,11 +96,12 @@ export class MemoryLogs {
         return traits.has('coordinator-port') ? { ...NODE, port: 9093 } : NODE
       case 'OffsetCommit':
         return {
-          topics: eachPartition((_, { partitionIndex, committedOffset, committedMetadata }) => {
+          topics: eachPartition((topic, { partitionIndex, committedOffset, committedMetadata }) => {
+            if (topic !== 'orders' || Number(partitionIndex) > 1) return { partitionIndex, errorCode: 3 }
             if (!traits.has('forgets-commit'))
               this.#commits.set(JSON.stringify([body.groupId, partitionIndex]), {
                 committedOffset,
-                metadata: committedMetadata,
+                metadata: committedMetadata ?? '',
               })
             return { partitionIndex, errorCode: traits.has('members-only') ? 25 : 0 }
           }),
@@ -132,7 +139,7 @@ export class MemoryLogs {
     return { name, partitions, ...more }
   }
 
-  #metadata({ topics }: StructValue): object {
+  #metadata({ topics, includeTopicAuthorizedOperations, includeClusterAuthorizedOperations }: StructValue): object {
     const { traits } = this
     const all = traits.has('null-is-none') ? [] : [{ name: 'orders' }]
     return {
@@ -140,9 +147,11 @@ export class MemoryLogs {
         { ...NODE, ...(traits.has('wrong-port') && { port: 9093 }) },
         ...(traits.has('other-leader') ? [{ ...NODE, nodeId: 2, port: 9094 }] : []),
       ],
+      ...(includeClusterAuthorizedOperations === true && { clusterAuthorizedOperations: 0 }),
       controllerId: traits.has('no-coordinator') ? 2 : 1,
       topics: list(traits.has('empty-is-all') && list(topics ?? []).length === 0 ? all : (topics ?? all)).map(
-        ({ name }) => this.#describe(name),
+        ({ name }) =>
+          this.#describe(name, includeTopicAuthorizedOperations === true ? { topicAuthorizedOperations: 0 } : {}),
       ),
     }
   }
@@ -162,11 +171,13 @@ export class MemoryLogs {
     const earlier = traits.has('stores-retry')
       ? undefined
       : log.find((one) => one.bytes.subarray(8).equals(bytes.subarray(8)))
+    if (!earlier && isFenced(log, bytes)) return refuse(47)
     if (!earlier && !traits.has('stores-retry') && hasGap(log, bytes)) return refuse(45)
-    return { index, baseOffset: BigInt(earlier?.base ?? this.append(log, bytes)) }
+    const base = earlier?.base ?? this.append(log, bytes)
+    return { index, baseOffset: BigInt(base + (traits.has('reports-last-offset') ? bytes.readInt32BE(23) : 0)) }
   }
 
-  #fetch(topic: unknown, { partition, fetchOffset, partitionMaxBytes }: StructValue): object {
+  #fetch(topic: unknown, { partition, fetchOffset, partitionMaxBytes }: StructValue, maxBytes: number): object {
     const { traits } = this
     const [log, offset] = [this.#logOf(topic, partition), Number(fetchOffset)]
     const refuse = (errorCode: number): object => ({
@@ -179,13 +190,14 @@ export class MemoryLogs {
     if (traits.has('denies-read')) return refuse(29)
     if (traits.has('fetch-fails')) return refuse(-1)
     const end = log.at(-1)?.end ?? 0
+    if (offset < 0) return refuse(1)
     if (offset > end ? !traits.has('any-offset') : offset === end && traits.has('end-is-out'))
       return refuse(traits.has('range-is-unknown') ? -1 : 1)
     if (offset === 0 && end > 0 && traits.has('start-is-out')) return refuse(1)
     const from = traits.has('previous-batch') ? offset - 1 : offset
     const isWanted = (batch: Stored): boolean =>
       traits.has('ignores-offset') || (traits.has('from-base') ? batch.base >= from : batch.end > from)
-    let room = traits.has('no-limit') ? Infinity : (partitionMaxBytes as number)
+    let room = traits.has('no-limit') ? Infinity : Math.min(maxBytes, partitionMaxBytes as number)
     const batches = log
       .filter(isWanted)
       .filter(({ bytes }, i) => (room -= bytes.length) >= 0 || (i === 0 && !traits.has('strict-limit')))
@@ -211,7 +223,7 @@ export class MemoryLogs {
       }
     const findIn = ({ bytes }: Stored) => recordsOf(bytes).find((record) => Number(record.timestamp) >= time)
     const batch = log.find(findIn)
-    if (!batch) return { partitionIndex }
+    if (!batch) return { partitionIndex, ...(traits.has('late-is-end') && { offset: BigInt(log.at(-1)?.end ?? 0) }) }
     const found = findIn(batch)!
     return {
       partitionIndex,

@@ -4,7 +4,12 @@ import { runWith } from '../../cli/testing/fake-io.ts'
 import { requestOf } from '../../cli/testing/scripted-broker.ts'
 import { API, loadCodecs, type StructValue } from '../../codec/index.ts'
 import { frameValue } from '../../codec/public/codec.ts'
-import { findStructs, PLANTED_MISTAKES, type PlantedMistake } from '../../codec/testdata/broker-mistakes.ts'
+import {
+  FIELD_MISTAKES,
+  findStructs,
+  PLANTED_MISTAKES,
+  type PlantedMistake,
+} from '../../codec/testdata/broker-mistakes.ts'
 import { type Kafka, startKafka } from '../../scripts/kafka/brokers.mjs'
 import { startMistakenProxy } from './mistaken-proxy.ts'
 import { sendFrame } from './send-frame.ts'
@@ -81,12 +86,20 @@ it.each([
   expect(await ask('ListTransactions', 66, 0, { stateFilters: ['Ongoing'] })).toMatchObject({ transactionStates: [] })
 })
 
-it.each(PLANTED_MISTAKES)('$id names its mistake', { timeout: TIMEOUT_MS }, async (mistake) => {
-  const { id, words, isWarning } = mistake
-  const only = id === 'consistency' ? 'topic' : id
+it('names each wrong field that is no check’s subject', { timeout: TIMEOUT_MS }, async () => {
+  const { status, checks } = await check(await plant(FIELD_MISTAKES), 'fields')
+  const lines = checks.find(({ id }) => id === 'consistency')!.message.split('\n')
+  const isNamed = ([api, words]: readonly [string, string]) =>
+    lines.some((line) => line.includes(`Sent ${api} v`) && line.includes(words))
+  expect([status, FIELD_MISTAKES.findings.filter((finding) => !isNamed(finding))]).toEqual([0, []])
+})
+
+it.each(PLANTED_MISTAKES)('$id names its mistake: $words', { timeout: TIMEOUT_MS }, async (mistake) => {
+  const { id, words, isWarning, only = id } = mistake
+  const topic = `${id}-${PLANTED_MISTAKES.indexOf(mistake)}`
   // The topic must exist before CreateTopics gets a mistake.
-  await check(kafka.addresses[0]!, id, ['--only', 'topic'])
-  const { checks } = await check(await plant(mistake), id, [
+  await check(kafka.addresses[0]!, topic, ['--only', 'topic'])
+  const { checks } = await check(await plant(mistake), topic, [
     '--only',
     only,
     ...(WAITING_IDS.includes(id) ? ['--timeout', '10'] : []),

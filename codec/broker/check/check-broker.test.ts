@@ -6,10 +6,10 @@ import { utf8Encode } from '../../bytes/utf8.ts'
 import { encodeFrame, encodeRecords, loadCodecs } from '../../index.ts'
 import { PLANTED_MISTAKES } from '../../testdata/broker-mistakes.ts'
 import { MemoryBroker } from '../../testdata/memory-broker.ts'
+import { inApi, type Tamper, withoutTail, withSize, withSurplus } from '../../testdata/tampering.ts'
 
 beforeAll(loadCodecs)
 
-type Tamper = ConstructorParameters<typeof MemoryBroker>[2]
 let runs = 0
 
 const brokerWith = (trait?: string | Tamper, ...more: string[]) =>
@@ -50,17 +50,6 @@ const foreignBatch = (count = 1, more = {}) =>
     },
   ])
 
-const inApi =
-  (name: string, change: (bytes: Buffer, version: number) => Buffer): Tamper =>
-  (bytes, api, version) =>
-    api === name ? change(bytes, version) : bytes
-function withSize(bytes: Buffer, excess = 0) {
-  bytes.writeInt32BE(bytes.length - 4 + excess)
-  return bytes
-}
-const withoutTail = (bytes: Buffer, count: number) => withSize(bytes.subarray(0, -count))
-
-const withSurplus = (bytes: Buffer) => withSize(Buffer.concat([bytes, Buffer.alloc(1)]))
 function refuseFlexibly(bytes: Buffer, version: number) {
   const body = { errorCode: 35, apiKeys: [{ apiKey: 18, minVersion: 0, maxVersion: 4 }] }
   const header = { correlationId: bytes.readInt32BE(4) }
@@ -99,6 +88,8 @@ const MISTAKES: [string, 'failed' | 'warning', string | Tamper, string][] = [
   ['produce', 'failed', 'plain-crc', 'CRC-32C'],
   ['produce', 'failed', inApi('Produce', (bytes) => withoutTail(bytes, 4)), 'ThrottleTimeMs'],
   ['offsets', 'failed', 'counts-batches', 'by one for each batch'],
+  ['offsets', 'failed', 'reports-last-offset', 'not of the last one'],
+  ['timestamp', 'failed', 'late-is-end', 'offsetsForTimes'],
   ['fetch', 'failed', 'keeps-base-offset', 'baseOffset'],
   ['fetch', 'failed', 'low-watermark', 'offset of the last record'],
   ['fetch', 'failed', 'no-stable-offset', 'never set'],
@@ -188,6 +179,12 @@ describe('one fault hides no other', () => {
     expect(headings(await check(brokerWith('null-is-none', 'low-watermark', 'null-client-id', 'from-base')))).toEqual(
       ['metadata', 'client-id', 'fetch', 'mid-batch'].map((id) => `${id} failed`),
     ))
+
+  it('goes on after a wrong BaseOffset, with the offsets of Fetch', async () => {
+    const report = await check(brokerWith('reports-last-offset', 'null-key-fails', 'any-crc'))
+    expect(headings(report)).toEqual(['offsets failed', 'null-key failed', 'corrupt warning'])
+    expect(Object.values(skips(report))).not.toContain('offsets failed')
+  })
 
   it('sends a Fetch to a broker without ListOffsets', async () =>
     expect(headings(await check(brokerWith('lacks-ListOffsets', 'fetch-fails'), { allowsWrites: false }))).toEqual([

@@ -1,6 +1,7 @@
 /** Runs the table against a broker, so that one mistake gives one failure, and hides no other. */
 import { quotedText } from '../../bytes/visible-text.ts'
 import { INTERRUPTED } from './channel.ts'
+import { FieldComparer } from './compare-fields.ts'
 import { Coordinators } from './coordinators.ts'
 import { describeFault, describeVersions, listUnchecked } from './describe-fault.ts'
 import { KnownLog } from './known-log.ts'
@@ -60,6 +61,8 @@ class CheckRun {
     const log = new KnownLog(options.runId)
     const session = new Session(options, host, log)
     const topic = new TopicClient(session, log, (id) => this.#usable.has(id) && !this.#reasons.has(id))
+    const comparer = new FieldComparer({ session, topic })
+    session.compareFields = (body, request) => comparer.compare(body, request)
     const needsAll = options.only.length === 0 || options.only.some((id) => !CHECKS.some((check) => check.id === id))
     this.#selected = needsAll ? undefined : listNeeded(options.only)
     this.#probe = {
@@ -141,13 +144,13 @@ class CheckRun {
     const isFatal = end instanceof Fault && isHarmful(end)
     if (!isFatal && !(end instanceof Skip)) this.#usable.set(id, check)
     if (isFatal && fresh.length > 0 && this.options.allowed.includes(id)) this.#usable.set(id, check)
+    if (!end && faults.every(({ details }) => details.isSideIssue === true)) this.#passed.add(id)
     if (fresh.length > 0) {
       if (end) this.#reasons.set(id, end instanceof Skip ? end.message : `${id} failed`)
       this.#faults.set(id, fresh)
       return this.#describe(check, fresh)
     }
     if (end) return skipped(end instanceof Skip ? end.message : `${this.#findReporter(end)!} failed`)
-    if (faults.length === 0) this.#passed.add(id)
     return topic.otherProducerCount > otherProducerCount
       ? skipped(OTHER_PRODUCER)
       : { id, expected, status: 'passed', sent }
@@ -231,7 +234,7 @@ class CheckRun {
     const better = yieldsTo.find((other) => findApi(id) !== undefined && findApi(other) === findApi(id))
     return better === undefined
       ? this.#results.get(id)!
-      : { id, expected, status: 'skipped', reason: `${better} failed` }
+      : { id, expected, status: 'skipped', reason: `it meets the mistake that ${better} reports` }
   }
 
   #collect(collector: Collector): CheckResult {

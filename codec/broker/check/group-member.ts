@@ -114,6 +114,14 @@ export class GroupMember {
     return this.call('Heartbeat', { ...this.identity, ...changes }, note)
   }
 
+  /** The response is not judged. */
+  askToJoin(note: string, changes: Body = {}): Promise<Field> {
+    const timeoutMs = lifetimeOf(this.clients.session)
+    const protocols = PROTOCOLS.map((name) => ({ name, metadata: this.subscriptionFor(name) }))
+    const body = { ...this.identity, sessionTimeoutMs: timeoutMs, rebalanceTimeoutMs: timeoutMs, protocols, ...changes }
+    return this.call('JoinGroup', body, note)
+  }
+
   async leave(): Promise<void> {
     const reply = await this.#askToLeave(this.line)
     expectOk(reply)
@@ -123,16 +131,7 @@ export class GroupMember {
 
   async #join(note: string): Promise<Field> {
     const { session } = this.clients
-    const ask = (): Promise<Field> => {
-      const body = {
-        ...this.identity,
-        sessionTimeoutMs: lifetimeOf(session),
-        rebalanceTimeoutMs: lifetimeOf(session),
-        protocols: PROTOCOLS.map((name) => ({ name, metadata: this.subscriptionFor(name) })),
-      }
-      return this.call('JoinGroup', body, note)
-    }
-    let reply = await ask()
+    let reply = await this.askToJoin(note)
     if (hasCode(reply, 'MEMBER_ID_REQUIRED')) {
       this.id = reply.get('MemberId').value as string
       if (this.id === '')
@@ -140,7 +139,7 @@ export class GroupMember {
           at: reply.get('MemberId'),
           cause: 'That error brings the id with which the client joins again (KIP-394).',
         })
-      reply = await ask()
+      reply = await this.askToJoin(note)
     }
     expectOk(reply)
     this.id = reply.get('MemberId').value as string

@@ -81,12 +81,14 @@ export class KnownLog {
   /** Each record has its own key, which compaction keeps, and a later timestamp than those of earlier batches. */
   async makeBatch(count: number, now: number, options: BatchOptions = {}): Promise<WrittenBatch> {
     const { valueLength = 0, shapes = [], isRawSnappy = false, ...header } = options
+    const { producerId = -1n, producerEpoch = -1, baseSequence = -1 } = header
+    const producer = { producerId: Number(producerId), producerEpoch, baseSequence }
     const start = Math.max(now, this.#lastTime + 1)
     const records = Array.from({ length: count }, (_, i): WrittenRecord => {
       const name = `wirescope-${this.runId}-${this.#count++}`
       const [key, value] = [utf8Encode(name), utf8Encode(`${name} é`.padEnd(valueLength, '.'))]
       const { delay = i, ...shape } = shapes[i] ?? {}
-      const record = { key, value, headers: [], timestamp: start + delay, ...shape }
+      const record = { key, value, headers: [], timestamp: start + delay, producer, ...shape }
       this.#written.set(nameOf(key), record).set(nameOf(value), record)
       this.#lastTime = Math.max(this.#lastTime, record.timestamp)
       return record
@@ -132,7 +134,10 @@ export class KnownLog {
       [last, 'The offset does not advance.'],
       [last + 1, 'The offset advances by one for each batch, but each record takes an offset.'],
       [end - 1, 'The next offset is baseOffset + lastOffsetDelta + 1: the + 1 is missing.'],
-      [last + records.length, 'BaseOffset is the offset of the first record, not of the last one or of the log end.'],
+      ...[last + records.length, end + records.length - 1, end + records.length].map(
+        (wrong) =>
+          [wrong, 'BaseOffset is the offset of the first record, not of the last one or of the log end.'] as const,
+      ),
       ...this.#explainByOthers(partition),
     ]
   }

@@ -2,16 +2,24 @@
 import { errorName } from '../../analysis/facts/frame-facts.ts'
 import { sameBytes } from '../../bytes/byte-arrays.ts'
 import { ERROR } from '../../catalog/api-keys.ts'
-import type { Field } from '../../rules/field.ts'
+import { Field } from '../../rules/field.ts'
 import { contentOf, exists, show } from '../../rules/response/breach.ts'
+import type { Value } from '../../schema/types.ts'
 import type { Exchange, Place } from './types.ts'
 
 export const CODES = {
   ...ERROR,
+  INVALID_TOPIC_EXCEPTION: 17,
+  INCONSISTENT_GROUP_PROTOCOL: 23,
   INVALID_PARTITIONS: 37,
   INVALID_REPLICATION_FACTOR: 38,
+  INVALID_CONFIG: 40,
+  INVALID_TXN_STATE: 48,
+  INVALID_TRANSACTION_TIMEOUT: 50,
   GROUP_ID_NOT_FOUND: 69,
   MEMBER_ID_REQUIRED: 79,
+  UNSUPPORTED_ASSIGNOR: 112,
+  MISMATCHED_ENDPOINT_TYPE: 114,
 } as const
 
 export interface FaultDetails {
@@ -21,6 +29,8 @@ export interface FaultDetails {
   readonly cause?: string | undefined
   /** Set if no client breaks. */
   readonly isMild?: boolean | undefined
+  /** Set if it is beside the check's subject, so that later checks can rely on the check all the same. */
+  readonly isSideIssue?: boolean | undefined
   /** Faults with the same key are one mistake, which is reported once. */
   readonly key?: string | undefined
   /** By default, the exchange of the field, or else the last one. */
@@ -97,6 +107,21 @@ export function expectNumber(field: Field, wanted: number, causes: Causes = []):
   })
 }
 
+const MAX_SHOWN_ELEMENTS = 10
+
+/** A field's value, or a value that it should have. */
+export function showValue(subject: Field | Value | undefined): string {
+  if (subject instanceof Field) {
+    const { layout, row, value, elements } = subject
+    if (value === null || !['array', 'compactArray'].includes(layout.shape(row).code))
+      return typeof value === 'string' ? show(subject) : showValue(value)
+    const isPlain = elements.length <= MAX_SHOWN_ELEMENTS && elements.every((one) => one.value !== undefined)
+    return isPlain ? `[${elements.map(showValue).join(', ')}]` : `an array of ${elements.length}`
+  }
+  if (typeof subject === 'string') return `“${subject}”`
+  return typeof subject === 'object' || subject === undefined ? 'null' : String(subject)
+}
+
 /** Errors with which a sound broker enforces its settings. */
 const OBSTACLES: Readonly<Record<string, string>> = {
   TOPIC_AUTHORIZATION_FAILED: 'permission denied',
@@ -154,9 +179,12 @@ export const hasCode = (struct: Field, ...names: readonly (keyof typeof CODES)[]
   names.some((name) => errorOf(struct).number === CODES[name])
 
 /** Holds if this version lacks the field. */
-export function expectText(field: Field, wanted: string, details: FaultDetails = {}): void {
+export function expectText(field: Field, wanted: string | null, details: FaultDetails = {}): void {
   if (exists(field) && field.value !== wanted)
-    fail(`${field.name} is ${show(field)}, but should be “${wanted}”.`, { at: field, ...details })
+    fail(`${field.name} is ${show(field)}, but should be ${wanted === null ? 'null' : `“${wanted}”`}.`, {
+      at: field,
+      ...details,
+    })
 }
 
 export function expectBytes(field: Field, wanted: Uint8Array, cause: string): void {

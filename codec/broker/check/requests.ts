@@ -43,15 +43,22 @@ const ROUTINE_FIELD = /^(?:clientSoftware|\w*[tT]imeoutMs$|replicaId$|topicId$|p
 const MAX_DESCRIBED_VALUES = 10
 const MAX_QUOTED_LENGTH = 40
 
+const quote = (value: unknown): string =>
+  typeof value === 'string' ? quotedText(value, MAX_QUOTED_LENGTH) : String(value)
+
 function describeValues(name: string, value: unknown): string[] {
   if (ROUTINE_FIELD.test(name)) return []
   const label = name.charAt(0).toUpperCase() + name.slice(1)
   if (value instanceof Uint8Array) return [`${label} of ${formatQuantity(value.length, 'byte')}`]
   if (Array.isArray(value))
-    return value.length === 0 ? [`${label} []`] : value.flatMap((element) => describeValues(name, element))
+    return value.some((element) => typeof element === 'object')
+      ? value.flatMap((element) => describeValues(name, element))
+      : [
+          `${label} [${value.slice(0, MAX_DESCRIBED_VALUES).map(quote).join(', ')}${value.length > MAX_DESCRIBED_VALUES ? ', …' : ''}]`,
+        ]
   if (value !== null && typeof value === 'object')
     return Object.entries(value).flatMap(([inner, one]) => describeValues(inner, one))
-  return [`${label} ${typeof value === 'string' ? quotedText(value, MAX_QUOTED_LENGTH) : String(value)}`]
+  return [`${label} ${quote(value)}`]
 }
 
 function describeRequest(name: string, body: StructValue, note: string | undefined): string {

@@ -74,7 +74,7 @@ export interface Notes {
   /** Bytes after the last field of a response. */
   readonly surplus: Fault[]
   /** Broken rules that hold for all responses. */
-  readonly objections: Fault[]
+  objections: Fault[]
 }
 
 export const createNotes = (): Notes => ({ own: [], surplus: [], objections: [] })
@@ -103,6 +103,8 @@ export class Session {
   judgedCount = 0
   /** Of all responses so far. */
   owner: RecordOwner = 'own'
+  /** The warnings about single fields of a response. */
+  compareFields: (body: Field, request: SentRequest) => readonly Fault[] = () => []
   readonly #exchanges = new WeakMap<Layout, Exchange>()
   #channels: Channel[] = []
   #idle: Channel | undefined
@@ -192,6 +194,32 @@ export class Session {
       if (!(error instanceof Fault) || error.details.silence === 'unreachable') throw error
       this.warn(error.with({ ...details, ...(error.details.key !== undefined && { key: error.details.key }) }))
     }
+  }
+
+  /** Runs a part in which Apache Kafka does as `expected` says, but no client is known to need that. It only warns. */
+  async prefer(expected: string, part: () => unknown): Promise<void> {
+    try {
+      await this.tolerate(part, { expected, key: expected, isMild: true, isSideIssue: true })
+    } catch (error) {
+      // A setting that is in the way of this part leaves the check's own subject alone.
+      if (error instanceof Halt || !(error instanceof Skip)) throw error
+    }
+  }
+
+  /** Notes what is odd in the fields of a response. Only one that was read `aside` needs this call. */
+  review(body: Field): void {
+    const exchange = this.#exchanges.get(body.layout)!
+    const object: Warn = (fault) => void this.notes.objections.push(fault.with({ exchange }))
+    expectThrottle(body, object)
+    for (const fault of this.compareFields(body, exchange.request)) object(fault)
+  }
+
+  /** Drops the objections to a field, whose mistake is reported in a better way. */
+  excuse({ layout, row }: Field): void {
+    const [exchange, path] = [this.#exchanges.get(layout), layout.path(row)]
+    const isAboutIt = ({ details: { at, exchange: own } }: Fault): boolean =>
+      own === exchange && at !== undefined && 'path' in at && at.path === path
+    this.notes.objections = this.notes.objections.filter((fault) => !isAboutIt(fault))
   }
 
   /** For a response whose values are useless if it breaks a rule. */
@@ -317,7 +345,7 @@ export class Session {
     this.judgedCount++
     if (surplus) this.notes.surplus.push(surplus)
     this.notes.objections.push(...objections)
-    expectThrottle(body, (fault) => this.notes.objections.push(fault.with({ exchange })))
+    this.review(body)
     return body
   }
 

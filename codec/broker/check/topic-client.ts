@@ -1,10 +1,24 @@
 /** Writes to and reads from the topic, and compares each response with the known log. */
 import type { Field } from '../../rules/field.ts'
 import { exists, show } from '../../rules/response/breach.ts'
+import { describeConfigs, findConfig } from './configs.ts'
 import { expectAppended, LATEST, SERVED } from './expectations/offsets.ts'
 import { expectRecords, type FetchedBatch, listFetched } from './expectations/records.ts'
 import type { BatchOptions, KnownLog, WrittenBatch, WrittenRecord } from './known-log.ts'
-import { type Causes, expectNumber, expectOk, fail, findPartition, hasCode, skip, skipIfRefused } from './outcomes.ts'
+import {
+  type Causes,
+  expectNumber,
+  expectOk,
+  explainInt64,
+  fail,
+  Fault,
+  type FaultDetails,
+  findCause,
+  findPartition,
+  hasCode,
+  skip,
+  skipIfRefused,
+} from './outcomes.ts'
 import type { Body } from './requests.ts'
 import type { CallOptions, Session } from './session.ts'
 
@@ -26,6 +40,8 @@ export interface FetchOptions extends CallOptions {
 export interface ProduceOptions extends CallOptions {
   readonly acks?: number | undefined
   readonly transactionalId?: string
+  /** Whether to ask where the log ends, if that is not known, so that BaseOffset can be judged. */
+  readonly asksForEnd?: boolean
 }
 
 export interface ListOptions extends CallOptions {
@@ -42,10 +58,15 @@ const SAMPLE = [
 /** A gap between timestamps, in which ListOffsets can search. */
 export const SAMPLE_STEP_MS = 2
 
+/** So many batches are searched for a new one. The markers of transactions can come before it. */
+const MAX_SEARCHED = 3
+
 const UNSUPPORTED_COMPRESSION_TYPE = 76
 /** Long enough for followers to copy a record. */
 export const REPLICATION_MS = 2000
 
+export const BASE_OFFSET_RULE =
+  'Produce responds with the offset of the first record, and each record takes one offset.'
 export const OTHER_PRODUCER = 'another producer writes to the topic, so its offsets cannot be predicted'
 
 export class TopicClient {
@@ -61,7 +82,12 @@ export class TopicClient {
   isNew = false
   /** How often an offset could not be judged, because another producer's record had taken it. */
   otherProducerCount = 0
+  /** Whether BaseOffset was not where a batch is stored. Fetch then finds each batch, so that the run can go on. */
+  misreportsOffsets = false
   #sample: WrittenRecord[] = []
+  #hasCreateTime: boolean | undefined
+  /** The mistakes of Produce that are noted, by key and version. */
+  readonly #noted = new Set<string>()
 
   constructor(
     private readonly session: Session,
@@ -96,7 +122,7 @@ export class TopicClient {
       const shapes = Array.from({ length: count }, (_, i) => ({ delay: i * SAMPLE_STEP_MS }))
       const batch = await this.makeBatch(count, { shapes })
       if (!isJudged) this.log.ends.clear()
-      await this.produce([[this.first, batch]], { acks })
+      await this.produce([[this.first, batch]], { acks, asksForEnd: isJudged })
       records.push(...batch.records)
     }
     this.#sample = records
@@ -129,13 +155,34 @@ export class TopicClient {
   async produce(appends: readonly Append[], options: ProduceOptions = {}): Promise<void> {
     const { log } = this
     const ends = appends.map(([partition]) => log.ends.get(partition))
+    const starts = []
+    for (const [i, [partition]] of appends.entries())
+      starts.push(
+        ends[i] ??
+          (options.asksForEnd === true || this.misreportsOffsets ? await this.#askForEnd(partition) : undefined),
+      )
     // They stay unknown if this fails.
     for (const [partition] of appends) log.ends.delete(partition)
     const reply = await this.session.call('Produce', this.produceBody(appends, options), options)
     for (const [i, [partition, batch]] of appends.entries()) {
       const result = findPartition(reply.get('Responses'), partition)
       expectAppended(result, {}, this.session.warn)
-      const [offset, end] = [result.get('BaseOffset'), ends[i]]
+      await this.#noteAppendTime(result.get('LogAppendTimeMs'))
+      const [offset, end, start] = [result.get('BaseOffset'), ends[i], starts[i]]
+      const stored =
+        start === undefined || start === offset.number ? undefined : await this.#locate(partition, batch, start)
+      if (stored !== undefined && stored !== offset.number) {
+        this.misreportsOffsets = true
+        this.session.excuse(offset)
+        const causes = [...log.explainBaseOffset(partition, stored, batch), ...explainInt64(stored)]
+        const actual = `BaseOffset is ${show(offset)}, but Fetch returns the batch at offset ${stored}.`
+        this.#noteOnce('base offset', actual, offset, {
+          expected: BASE_OFFSET_RULE,
+          cause: findCause(causes, offset.number),
+        })
+        log.acknowledge(partition, batch, stored)
+        continue
+      }
       if (Math.abs(offset.number) > Number.MAX_SAFE_INTEGER)
         fail(`BaseOffset is ${show(offset)}, which no log reaches.`, {
           at: offset,
@@ -144,7 +191,6 @@ export class TopicClient {
       if (end !== undefined)
         await this.expectOffset(offset, partition, end, log.explainBaseOffset(partition, end, batch))
       log.acknowledge(partition, batch, offset.number)
-      if (result.get('LogAppendTimeMs').number > 0) log.hasAppendTime = true
     }
   }
 
@@ -172,12 +218,18 @@ export class TopicClient {
   /** Returns the offset after the records. */
   async expectFetched(result: Field, partition: number, from: number, ifSkipped?: string): Promise<number> {
     const next = expectRecords(result, from, this.log.describe(partition, ifSkipped), this.session.warn)
-    await this.noteEnd(result.get('HighWatermark'), partition)
+    await this.noteEnds(result, partition)
+    return next
+  }
+
+  /** The high watermark and the last stable offset of a Fetch response. */
+  async noteEnds(result: Field, partition: number): Promise<void> {
+    if (!this.log.ends.has(partition)) return
+    await this.#noteEnd(result.get('HighWatermark'), partition)
     const stable = result.get('LastStableOffset')
     const isHeldBack = stable.number >= 0 && stable.number < result.get('HighWatermark').number
     const isInTransaction = isHeldBack && (await this.peek(partition, stable.number))[0]?.transaction !== undefined
-    if (stable.number !== -1 && !isInTransaction) await this.noteEnd(stable, partition)
-    return next
+    if (stable.number !== -1 && !isInTransaction) await this.#noteEnd(stable, partition)
   }
 
   /** Fetches until all records from `from` to `last` have come back. */
@@ -234,7 +286,7 @@ export class TopicClient {
   }
 
   /** For a Fetch response, whose records can be judged whatever it says of the end. */
-  noteEnd(field: Field, partition: number): Promise<void> {
+  #noteEnd(field: Field, partition: number): Promise<void> {
     return this.session.tolerate(() => this.expectEnd(field, partition), { key: `end ${exists(field) && field.name}` })
   }
 
@@ -260,5 +312,46 @@ export class TopicClient {
     if (!result) return []
     skipIfRefused(result)
     return listFetched(result)
+  }
+
+  async #askForEnd(partition: number): Promise<number | undefined> {
+    const end = (await this.session.aside(() => this.listOffset(partition, LATEST, { repeatOn: [] })))?.get(
+      'Offset',
+    ).number
+    return end !== undefined && end >= 0 ? end : undefined
+  }
+
+  /** The offset at which Fetch returns a batch that was appended at `from`, or soon after it. */
+  async #locate(partition: number, { records: [first] }: WrittenBatch, from: number): Promise<number | undefined> {
+    for (let [i, next] = [0, from]; i < MAX_SEARCHED; i++) {
+      const records = (await this.peek(partition, next)).flatMap((batch) => batch.records)
+      if (Number(records[0]?.offset) !== next) break
+      if (this.log.find(records[0]!) === first) return next
+      next += records.length
+    }
+    return undefined
+  }
+
+  async #noteAppendTime(field: Field): Promise<void> {
+    if (!(field.number > 0)) return
+    if (this.#hasCreateTime === undefined) {
+      const name = 'message.timestamp.type'
+      const resource = { resourceName: this.name, configurationKeys: [name] }
+      const result = await this.session.aside(() => describeConfigs(this.session, resource))
+      this.#hasCreateTime = result !== undefined && findConfig(result, name)?.get('Value').value === 'CreateTime'
+    }
+    this.log.hasAppendTime = !this.#hasCreateTime
+    if (this.#hasCreateTime)
+      this.#noteOnce('append time', `LogAppendTimeMs is ${show(field)}, but DescribeConfigs says CreateTime.`, field, {
+        expected: 'LogAppendTimeMs is -1, unless the topic has LogAppendTime.',
+        cause: 'The producer reports any other value as the record’s timestamp.',
+      })
+  }
+
+  /** A mistake in every Produce response must not count against each check that writes. */
+  #noteOnce(key: string, actual: string, at: Field, details: FaultDetails): void {
+    if (this.#noted.has(`${key} ${at.version}`)) return
+    this.#noted.add(`${key} ${at.version}`)
+    this.session.warn(new Fault(actual, { ...details, at, key }))
   }
 }

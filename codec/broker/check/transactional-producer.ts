@@ -33,10 +33,14 @@ export class TransactionalProducer {
     this.#line = clients.session.createLine(async () => this.#isOpen && (await this.askToEnd(false)))
   }
 
+  /** The response is not judged. A producer that has an id sends it, to get its next epoch (KIP-360). */
+  askToInit(note: string, transactionTimeoutMs = lifetimeOf(this.clients.session)): Promise<Field> {
+    return this.#call('InitProducerId', { transactionTimeoutMs }, note)
+  }
+
   async init(note = 'with a new transactional id'): Promise<Field> {
     const { session } = this.clients
-    const body = { transactionalId: this.transactionalId, transactionTimeoutMs: lifetimeOf(session) }
-    const reply = await session.call('InitProducerId', body, this.#optionsFor('InitProducerId', note))
+    const reply = await this.askToInit(note)
     expectOk(reply)
     session.expectNoObjection(reply)
     this.producer = readProducerId(reply)
@@ -48,7 +52,7 @@ export class TransactionalProducer {
     const { topic } = this.clients
     const options = { ...this.#optionsFor('Produce', 'in a transaction'), transactionalId: this.transactionalId }
     this.#isOpen = true
-    if (!this.#hasPartition && this.protocol.isV2 !== true) await this.#addPartition()
+    if (!this.#hasPartition && this.protocol.isV2 !== true) expectOk(await this.askToAddPartition())
     this.#hasPartition = true
     const batch = await this.#makeBatch()
     // Markers take offsets too, at a time of their own.
@@ -65,13 +69,16 @@ export class TransactionalProducer {
     return topic.offer(topic.first, await this.#makeBatch(), options)
   }
 
-  async sendOffset(groupId: string, offset: number): Promise<void> {
+  /** Its metadata is the transactional id. Returns the response. */
+  async sendOffset(groupId: string, offset: number): Promise<Field> {
     const { topic } = this.clients
     this.#isOpen = true
     if (this.protocol.isV2 !== true) expectOk(await this.#call('AddOffsetsToTxn', { groupId }))
-    const topics = [{ ...topic.names, partitions: [toCommit(topic.first, offset)] }]
+    const more = { committedMetadata: this.transactionalId, committedLeaderEpoch: topic.leaderEpochs.get(topic.first) }
+    const topics = [{ ...topic.names, partitions: [toCommit(topic.first, offset, more)] }]
     const reply = await this.#call('TxnOffsetCommit', { ...outsiderOf(groupId), topics })
     expectOk(findPartition(reply.get('Topics'), topic.first))
+    return reply
   }
 
   /** The response is not judged. */
@@ -95,7 +102,8 @@ export class TransactionalProducer {
     return this.clients.topic.makeBatch(2, { ...this.producer, attributes: TRANSACTIONAL, baseSequence })
   }
 
-  async #addPartition(): Promise<void> {
+  /** The result for the first partition, which is not judged. */
+  async askToAddPartition(note?: string): Promise<Field> {
     const { session, topic } = this.clients
     const body = {
       v3AndBelowTransactionalId: this.transactionalId,
@@ -103,8 +111,8 @@ export class TransactionalProducer {
       v3AndBelowProducerEpoch: this.producer.producerEpoch,
       v3AndBelowTopics: [{ name: topic.name, partitions: [topic.first] }],
     }
-    const reply = await session.call('AddPartitionsToTxn', body, this.#optionsFor('AddPartitionsToTxn'))
-    expectOk(findPartition(reply.get('ResultsByTopicV3AndBelow'), topic.first))
+    const reply = await session.call('AddPartitionsToTxn', body, this.#optionsFor('AddPartitionsToTxn', note))
+    return findPartition(reply.get('ResultsByTopicV3AndBelow'), topic.first)
   }
 
   #call(api: string, fields: Body, note?: string): Promise<Field> {

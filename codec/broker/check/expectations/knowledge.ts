@@ -12,6 +12,8 @@ export interface RecordContent {
 export interface KnownRecord extends RecordContent {
   readonly headers?: readonly RecordHeader[]
   readonly timestamp?: number | undefined
+  /** These fields of its batch, by name. */
+  readonly producer?: Readonly<Record<string, number>>
 }
 
 export interface RecordPlace {

@@ -6,6 +6,8 @@ import { expectKnownOrUnknown, type LogKnowledge, type Warn, wrong } from './kno
 
 /** The timestamps of ListOffsets that ask for the ends of a log. */
 export const [LATEST, EARLIEST] = [-1, -2]
+/** Those that ask for the newest record (v7), and for the start of the local log (v8). */
+export const [MAX_TIMESTAMP, EARLIEST_LOCAL] = [-3, -4]
 /** Timestamps in this range are probably in seconds (2001 to 2286): as milliseconds, they would be early in 1970. */
 const UNIX_SECONDS = { min: 1e9, max: 1e10 }
 

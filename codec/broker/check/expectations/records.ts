@@ -76,7 +76,23 @@ function findChange(actual: PlainRecord, wanted: KnownRecord, { field }: Fetched
   return new Fault(`${subject} has the timestamp ${actual.timestamp}, but was produced with ${timestamp}.`, {
     at: placeOf('timestampDelta'),
     key: 'record timestamp',
-    cause: 'A record keeps its timestamp, unless the Produce response has a LogAppendTimeMs.',
+    cause: 'A record keeps its timestamp, unless the topic has LogAppendTime, and Produce responds with that time.',
+  })
+}
+
+/** For a batch that still starts with the record that was produced first. */
+function findHeaderChange({ field, records }: FetchedBatch, { producer, timestamp }: KnownRecord): Fault | undefined {
+  if (!producer) return undefined
+  const maxTimestamp = records.reduce((max, record) => Math.max(max, Number(record.timestamp)), -1)
+  const wanted = Object.entries({ ...producer, ...(timestamp !== undefined && { maxTimestamp }) })
+  const [name, value] =
+    wanted.find(([one, right]) => exists(field.sibling(one)) && field.sibling(one).number !== right) ?? []
+  if (name === undefined) return undefined
+  return new Fault(`${name} is ${field.sibling(name).number}, but should be ${value!}.`, {
+    at: field.sibling(name),
+    expected: 'A batch keeps its producer id, epoch and sequence number, and has the latest timestamp of its records.',
+    key: `batch ${name}`,
+    isMild: true,
   })
 }
 
@@ -124,7 +140,9 @@ function expectContent(
           cause: next === from ? `${NOT_AT_OFFSET} ${whyFilled ?? ''}`.trimEnd() : 'A batch is skipped.',
         })
       const wanted = known?.get(offset)
-      const change = wanted && findChange(record, wanted, batch)
+      const isFirstOfBatch = offset === at.number && offset === log.placeOf?.(record)?.base
+      const change =
+        wanted && (findChange(record, wanted, batch) ?? (isFirstOfBatch ? findHeaderChange(batch, wanted) : undefined))
       if (change) warn(change)
       next = offset + 1
     }

@@ -1,28 +1,27 @@
 /** What an admin client asks first: CreateTopics, DescribeConfigs and DescribeCluster. */
 import type { Field } from '../../../rules/field.ts'
-import { exists, show } from '../../../rules/response/breach.ts'
-import { expectError, expectExactError, expectOk, expectText, fail, findElement, hasCode, skip } from '../outcomes.ts'
+import { show } from '../../../rules/response/breach.ts'
+import { describeConfigs, findConfig, RESOURCE_TYPES } from '../configs.ts'
+import { COMMON_CONFIGS } from '../expectations/field-rules.ts'
+import { expectError, expectExactError, expectOk, fail, findElement, hasCode, skip } from '../outcomes.ts'
 import type { Body } from '../requests.ts'
-import type { CallOptions, Session } from '../session.ts'
+import type { CallOptions } from '../session.ts'
 import type { Check, Probe } from './check.ts'
 import { addressOf, askMetadata, askToCreate, FIRST_WITH_DEFAULTS } from './metadata-checks.ts'
 
-const RESOURCE_TYPES = { topic: 2, broker: 4 }
+/** As an EndpointType. */
+const CONTROLLERS = 2
+const INVALID_TOPICS = [
+  [{ numPartitions: 0 }, 'no partitions', 'INVALID_PARTITIONS'],
+  [{ replicationFactor: 0 }, 'no replicas', 'INVALID_REPLICATION_FACTOR'],
+  [{ replicationFactor: 2 ** 15 - 1 }, 'more replicas than brokers', 'INVALID_REPLICATION_FACTOR'],
+  [{ name: 'wirescope illegal name!' }, 'an illegal name', 'INVALID_TOPIC_EXCEPTION'],
+  [{ configs: [{ name: 'wirescope.unknown', value: '1' }] }, 'an unknown config', 'INVALID_CONFIG'],
+  [{ configs: [{ name: 'retention.ms', value: 'soon' }] }, 'a config of the wrong type', 'INVALID_CONFIG'],
+] as const
 /** The time for a topic that was wrongly created to show. */
 const PAUSE_MS = 100
 const EXISTS = 'An application that creates its topics at each start goes on only after this error.'
-
-async function describeConfigs(
-  session: Session,
-  resource: Body,
-  options: CallOptions & { readonly fields?: Body } = {},
-): Promise<Field> {
-  const resources = [{ resourceType: RESOURCE_TYPES.topic, configurationKeys: null, ...resource }]
-  const results = (await session.call('DescribeConfigs', { resources, ...options.fields }, options)).get('Results')
-  return results.elements[0] ?? fail('Results is empty.', { at: results })
-}
-
-const findConfig = (result: Field, name: string): Field | undefined => findElement(result.get('Configs'), 'Name', name)
 
 /** A cluster can be smaller than its own default. */
 async function lacksBrokers({ session, topic }: Probe): Promise<boolean> {
@@ -87,10 +86,14 @@ export const ADMIN_CHECKS: readonly Check[] = [
           })
         expectOk(result, [[undefined, cause]])
       }
-      await session.tolerate(
-        async () => expectError(await ask({ numPartitions: 0 }, 'with no partitions'), 'INVALID_PARTITIONS', []),
-        { isMild: true, key: 'no partitions' },
-      )
+      await session.prefer('CreateTopics takes an assignment of replicas in place of the two numbers.', async () => {
+        const assignments = [{ partitionIndex: 0, brokerIds: [topic.nodeId] }]
+        expectOk(await ask({ numPartitions: -1, replicationFactor: -1, assignments }, 'with an assignment'))
+      })
+      for (const [fields, what, error] of INVALID_TOPICS)
+        await session.prefer(`CreateTopics refuses a topic with ${what}.`, async () =>
+          expectError(await ask(fields, `with ${what}`), error, []),
+        )
     },
   },
   {
@@ -103,18 +106,18 @@ export const ADMIN_CHECKS: readonly Check[] = [
       const fields = { includeSynonyms: true, includeDocumentation: true }
       const all = await describeConfigs(session, { resourceName }, { version, note: 'for all configs of the topic' })
       expectOk(all)
-      const name = all.get('Configs').elements[0]?.get('Name').value as string | undefined
+      const name = (findConfig(all, 'cleanup.policy') ?? all.get('Configs').elements[0])?.get('Name').value as
+        | string
+        | undefined
       if (name === undefined)
         fail('Configs is empty.', {
           at: all.get('Configs'),
           cause: 'A null array of keys asks for all configs, with their defaults.',
         })
-      const type = findConfig(all, 'message.timestamp.type')?.get('Value')
-      if (type?.value === 'CreateTime' && topic.log.hasAppendTime)
-        fail('The topic has CreateTime, but Produce has responded with a LogAppendTimeMs.', {
-          at: type,
-          cause: 'With CreateTime, LogAppendTimeMs is -1. Otherwise the producer reports it as the record’s timestamp.',
-        })
+      await session.prefer('A topic has Kafka’s common configs.', () => {
+        const missing = [...COMMON_CONFIGS.keys()].filter((key) => !findConfig(all, key))
+        if (missing.length > 0) fail(`Configs lacks ${missing.join(', ')}.`, { at: all.get('Configs') })
+      })
       const one = await describeConfigs(
         session,
         { resourceName, configurationKeys: [name] },
@@ -122,6 +125,22 @@ export const ADMIN_CHECKS: readonly Check[] = [
       )
       expectOk(one)
       if (!findConfig(one, name)) fail(`The config “${name}” is missing.`, { at: one.get('Configs') })
+      await session.prefer('An empty array of keys asks for all configs, as a null array does.', async () => {
+        const result = await describeConfigs(session, { resourceName, configurationKeys: [] }, { version })
+        expectOk(result)
+        if (!findConfig(result, name)) fail(`The config “${name}” is missing.`, { at: result.get('Configs') })
+      })
+      await session.prefer('DescribeConfigs gives the configs of a broker too.', async () => {
+        const key = 'num.partitions'
+        const resource = {
+          resourceType: RESOURCE_TYPES.broker,
+          resourceName: String(topic.nodeId),
+          configurationKeys: [key],
+        }
+        const result = await describeConfigs(session, resource, { version })
+        expectOk(result)
+        if (!findConfig(result, key)) fail(`The config “${key}” is missing.`, { at: result.get('Configs') })
+      })
       const unknown = await describeConfigs(
         session,
         { resourceName: madeUpName },
@@ -143,7 +162,7 @@ export const ADMIN_CHECKS: readonly Check[] = [
     unless: ['address'],
     api: 'DescribeCluster',
     async run({ session }, version) {
-      const reply = await session.call('DescribeCluster', {}, { version })
+      const reply = await session.call('DescribeCluster', { includeClusterAuthorizedOperations: true }, { version })
       expectOk(reply)
       const [metadata, brokers] = [await askMetadata(session, []), reply.get('Brokers')]
       for (const node of metadata.get('Brokers').elements) {
@@ -155,9 +174,11 @@ export const ADMIN_CHECKS: readonly Check[] = [
             at: described,
           })
       }
-      const clusterId = metadata.get('ClusterId')
-      if (exists(clusterId) && clusterId.value !== null)
-        expectText(reply.get('ClusterId'), clusterId.value as string, { isMild: true })
+      if (reply.version === 0) return
+      await session.prefer('A broker refuses to describe the controllers (KIP-919).', async () => {
+        const refusal = await session.call('DescribeCluster', { endpointType: CONTROLLERS }, { version })
+        expectError(refusal, 'MISMATCHED_ENDPOINT_TYPE', [])
+      })
     },
   },
 ]

@@ -12,7 +12,7 @@ export interface Probe {
   readonly coordinators: Coordinators
   /** The checks so far on which later ones can rely: they ran to their end, or their failure is allowed. */
   readonly usable: ReadonlyMap<string, Check>
-  /** The ids of those that found nothing at all. */
+  /** The ids of those that found nothing, side issues apart. */
   readonly passed: ReadonlySet<string>
   /** The faults that are reported so far, by check. */
   readonly faults: ReadonlyMap<string, readonly Fault[]>

@@ -29,7 +29,11 @@ const BASIC_CHECKS: readonly Check[] = [
 
 const COLLECTORS: readonly Collector[] = [
   { id: 'trailing-bytes', expected: 'A response ends with its last field.', collects: 'surplus' },
-  { id: 'consistency', expected: 'A response agrees with its request, and with itself.', collects: 'objections' },
+  {
+    id: 'consistency',
+    expected: 'A response agrees with its request, with itself, and with the other responses.',
+    collects: 'objections',
+  },
 ]
 
 export const BROKER_CHECKS: readonly (Check | Collector)[] = [

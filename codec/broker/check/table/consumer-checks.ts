@@ -19,9 +19,10 @@ import {
 import type { Body } from '../requests.ts'
 import type { Line } from '../session.ts'
 import type { Check, Probe } from './check.ts'
-import { expectListed, expectMember } from './group-checks.ts'
+import { expectListed, expectMember } from './group-descriptions.ts'
 
 const API = 'ConsumerGroupHeartbeat'
+const RACK = 'wirescope'
 const [JOIN_EPOCH, LEAVE_EPOCH] = [0, -1]
 /** Kafka's largest heartbeat interval by default. A broker may take one for each step of a rebalance. */
 const MAX_INTERVAL_MS = 15_000
@@ -71,7 +72,7 @@ class Consumer {
     const { session, topic } = this.probe
     const isJoining = this.epoch === JOIN_EPOCH
     const owned = this.partitions.length > 0 ? [{ topicId: session.topicId, partitions: this.partitions }] : []
-    const subscription = { rebalanceTimeoutMs: lifetimeOf(session), subscribedTopicNames: [topic.name] }
+    const subscription = { rebalanceTimeoutMs: lifetimeOf(session), subscribedTopicNames: [topic.name], rackId: RACK }
     const fields = {
       ...(isJoining && subscription),
       ...((isJoining || !this.#isAcknowledged) && { topicPartitions: owned }),
@@ -189,6 +190,13 @@ export const CONSUMER_CHECKS: readonly Check[] = [
       if (!hasCode(unknown, 'FENCED_MEMBER_EPOCH')) expectExactError(unknown, 'UNKNOWN_MEMBER_ID', reaction)
       const ahead = await consumer.send({ memberEpoch: consumer.epoch + 5 }, 'with another epoch')
       if (!hasCode(ahead, 'UNKNOWN_MEMBER_ID')) expectExactError(ahead, 'FENCED_MEMBER_EPOCH', reaction)
+      await probe.session.prefer('ConsumerGroupHeartbeat refuses an assignor that the broker lacks.', async () =>
+        expectError(
+          await consumer.send({ serverAssignor: 'wirescope' }, 'with an unknown assignor'),
+          'UNSUPPORTED_ASSIGNOR',
+          [],
+        ),
+      )
       const leaver = await createGroup(probe)
       await leaver.leave()
       expectError(await leaver.send({}, 'from a member that has left'), 'UNKNOWN_MEMBER_ID', [
@@ -228,9 +236,13 @@ export const CONSUMER_CHECKS: readonly Check[] = [
       const { groupId, id, epoch } = await createGroup(probe)
       for (const version of versions) {
         const note = 'for a stable group with one member'
-        const groups = (await session.call('ConsumerGroupDescribe', { groupIds: [groupId] }, { version, note })).get(
-          'Groups',
-        )
+        const groups = (
+          await session.call(
+            'ConsumerGroupDescribe',
+            { groupIds: [groupId], includeAuthorizedOperations: true },
+            { version, note },
+          )
+        ).get('Groups')
         const group = groups.elements[0] ?? fail('Groups is empty.', { at: groups })
         expectOk(group)
         expectText(group.get('GroupState'), 'Stable')
@@ -243,7 +255,20 @@ export const CONSUMER_CHECKS: readonly Check[] = [
         const count = assigned?.get('Partitions').elements.length ?? 0
         if (count !== topic.partitionCount)
           fail(`The member is described with ${count} of its ${topic.partitionCount} partitions.`, { at: topics })
+        await session.prefer('A member is described with its rack, its instance id or null, and its target.', () => {
+          expectText(member.get('RackId'), RACK)
+          expectText(member.get('InstanceId'), null)
+          const targets = member.get('TargetAssignment').get('TopicPartitions')
+          if (findElement(targets, 'TopicId', session.topicId)?.get('Partitions').elements.length !== count)
+            fail('TargetAssignment differs from Assignment, but the group is stable.', { at: targets })
+        })
       }
+      await session.prefer('ConsumerGroupDescribe gives an unknown group GROUP_ID_NOT_FOUND.', async () => {
+        const reply = await session.call('ConsumerGroupDescribe', {
+          groupIds: [await probe.coordinators.findOwnId('group')],
+        })
+        for (const group of reply.get('Groups').elements) expectError(group, 'GROUP_ID_NOT_FOUND', [])
+      })
       if (probe.passed.has('group-list')) await expectListed(probe, groupId, 'consumer')
     },
   },

@@ -2,21 +2,40 @@
 import type { Field } from '../../../rules/field.ts'
 import { show } from '../../../rules/response/breach.ts'
 import { commit, commitAll, expectGroupResult, fetchCommits, fetchCommitted, outsiderOf, toCommit } from '../commits.ts'
-import { expectNumber, expectOk, expectText, fail, findElement, findPartition } from '../outcomes.ts'
+import { expectError, expectNumber, expectOk, expectText, fail, findElement, findPartition } from '../outcomes.ts'
 import type { Check, Probe } from './check.ts'
 import { addressOf, askMetadata, isReachedNode } from './metadata-checks.ts'
 
 const OFFSET = 100
 const FROM_OUTSIDE = 'from outside a group'
 const METADATA = 'wirescope é'
+const KEEPS_METADATA = 'OffsetFetch returns the metadata that was committed with the offset.'
+const KEEPS_EPOCH = 'OffsetFetch returns the leader epoch that was committed with the offset, or else -1 (KIP-320).'
 
 /** A new group that has committed OFFSET for the first partition. */
 async function createGroup(probe: Probe): Promise<string> {
   const group = await probe.coordinators.findOwnId('group')
   const { first } = probe.topic
-  const partitions = [toCommit(first, OFFSET, { committedMetadata: METADATA })]
+  const committedLeaderEpoch = probe.topic.leaderEpochs.get(first)
+  const partitions = [toCommit(first, OFFSET, { committedMetadata: METADATA, committedLeaderEpoch })]
   expectOk(findPartition(await commitAll(probe, outsiderOf(group), partitions, { note: FROM_OUTSIDE }), first))
   return group
+}
+
+function expectEpoch({ session }: Probe, result: Field, epoch = -1): Promise<void> {
+  const wanted = session.versionOf('OffsetCommit') >= 6 ? epoch : -1
+  return session.prefer(KEEPS_EPOCH, () => expectNumber(result.get('CommittedLeaderEpoch'), wanted))
+}
+
+/** For the commit of `createGroup`. */
+async function expectStored(probe: Probe, result: Field): Promise<void> {
+  const { session, topic } = probe
+  expectNumber(result.get('CommittedOffset'), OFFSET)
+  await session.tolerate(() => expectText(result.get('Metadata'), METADATA), {
+    expected: KEEPS_METADATA,
+    key: KEEPS_METADATA,
+  })
+  await expectEpoch(probe, result, topic.leaderEpochs.get(topic.first))
 }
 
 async function expectSeveralGroups(
@@ -38,13 +57,17 @@ async function expectSeveralGroups(
   }
 }
 
-function expectOnlyCommitted(topics: Field, partition: number): void {
+async function expectOnlyCommitted(probe: Probe, topics: Field): Promise<void> {
   if (topics.elements.length === 0)
     fail('Topics is empty, but the group has committed an offset.', {
       at: topics,
       cause: 'In OffsetFetch, a null array of topics asks for all offsets of the group.',
     })
-  expectNumber(findPartition(topics, partition).get('CommittedOffset'), OFFSET)
+  await expectStored(probe, findPartition(topics, probe.topic.first))
+  await probe.session.prefer('A null array of topics gets only the partitions with a committed offset.', () => {
+    const count = topics.elements.flatMap((one) => one.get('Partitions').elements).length
+    if (count > 1) fail(`The response has ${count} partitions, but the group has committed one.`, { at: topics })
+  })
 }
 
 export const COORDINATOR_CHECKS: readonly Check[] = [
@@ -120,14 +143,13 @@ export const COORDINATOR_CHECKS: readonly Check[] = [
       const { session, topic } = probe
       const group = await createGroup(probe)
       const partitions = topic.partitions.slice(0, 2)
-      const hasEpochs = session.versionOf('OffsetCommit') >= 6 && topic.leaderEpochs.size > 0
       const cases = [
-        [7, null, 'with a lower offset, and null metadata'],
-        [0, METADATA, 'with the offset 0, and metadata'],
+        [7, null, undefined, 'with a lower offset, null metadata and no leader epoch'],
+        [0, METADATA, topic.leaderEpochs, 'with the offset 0, metadata and the leader epoch'],
       ] as const
-      for (const [offset, committedMetadata, note] of cases) {
+      for (const [offset, committedMetadata, epochs, note] of cases) {
         const commits = partitions.map((one, i) =>
-          toCommit(one, offset + i, { committedMetadata, committedLeaderEpoch: topic.leaderEpochs.get(one) }),
+          toCommit(one, offset + i, { committedMetadata, committedLeaderEpoch: epochs?.get(one) }),
         )
         const results = await commitAll(probe, outsiderOf(group), commits, { note })
         for (const partition of partitions) expectOk(findPartition(results, partition))
@@ -135,15 +157,21 @@ export const COORDINATOR_CHECKS: readonly Check[] = [
         for (const [i, partition] of partitions.entries()) {
           const result = findPartition(fetched, partition)
           expectNumber(result.get('CommittedOffset'), offset + i)
-          if (committedMetadata !== null) expectText(result.get('Metadata'), committedMetadata)
-          const epoch = topic.leaderEpochs.get(partition) ?? -1
-          if (hasEpochs)
-            await session.tolerate(() => expectNumber(result.get('CommittedLeaderEpoch'), epoch), {
-              isMild: true,
-              key: 'commit epoch',
+          const metadata = result.get('Metadata')
+          if (committedMetadata !== null || metadata.value !== null)
+            await session.tolerate(() => expectText(metadata, committedMetadata ?? ''), {
+              expected: KEEPS_METADATA,
+              key: committedMetadata === null ? 'old metadata' : KEEPS_METADATA,
+              isMild: committedMetadata === null,
             })
+          await expectEpoch(probe, result, epochs?.get(partition))
         }
       }
+      await session.prefer('A commit for a partition that does not exist is refused.', async () => {
+        const index = topic.partitionCount + 1000
+        const results = await commitAll(probe, outsiderOf(group), [toCommit(index, OFFSET)])
+        expectError(findPartition(results, index), 'UNKNOWN_TOPIC_OR_PARTITION', [])
+      })
     },
   },
   {
@@ -153,11 +181,14 @@ export const COORDINATOR_CHECKS: readonly Check[] = [
     api: 'OffsetFetch',
     async run(probe, version = probe.session.versionOf('OffsetFetch')) {
       const group = await createGroup(probe)
-      expectNumber(await fetchCommitted(probe, group, { version, fields: { requireStable: true } }), OFFSET)
+      await expectStored(
+        probe,
+        (await fetchCommitted(probe, group, { version, fields: { requireStable: true } })).parent,
+      )
       if (version >= 2)
-        expectOnlyCommitted(
+        await expectOnlyCommitted(
+          probe,
           await fetchCommits(probe, group, null, { version, note: 'for all offsets of a group' }),
-          probe.topic.first,
         )
       if (version >= 8) await probe.session.tolerate(() => expectSeveralGroups(probe, group, version))
     },

@@ -1,7 +1,7 @@
 /** The other values that consumers send in Fetch and ListOffsets. */
 import { LATEST, SERVED } from '../expectations/offsets.ts'
 import { listFetched } from '../expectations/records.ts'
-import { expectOk, fail, findPartition, hasCode, skip } from '../outcomes.ts'
+import { expectError, expectOk, fail, findPartition, hasCode, skip } from '../outcomes.ts'
 import { type FetchOptions, REPLICATION_MS } from '../topic-client.ts'
 import type { Check } from './check.ts'
 
@@ -67,7 +67,16 @@ export const FETCH_CHECKS: readonly Check[] = [
       const result = findPartition(topics, topic.first)
       expectOk(result, SERVED)
       if (listFetched(result).length === 0) fail('The new record is missing.', { at: result.get('Records') })
-      await session.call('Fetch', { ...next, sessionEpoch: -1, maxWaitMs: 0 }, { line, note: 'that closes a session' })
+      const ask = (sessionEpoch: number, note: string) =>
+        session.call('Fetch', { ...next, sessionEpoch, maxWaitMs: 0 }, { line, note })
+      await session.prefer('A fetch session refuses an epoch other than its next.', async () => {
+        const refusal = await ask(9, 'in a session whose next epoch is 2')
+        if (!hasCode(refusal, 'FETCH_SESSION_ID_NOT_FOUND')) expectError(refusal, 'INVALID_FETCH_SESSION_EPOCH', [])
+      })
+      await ask(-1, 'that closes a session')
+      await session.prefer('A fetch session that was closed is not found.', async () =>
+        expectError(await ask(2, 'in a session that was closed'), 'FETCH_SESSION_ID_NOT_FOUND', []),
+      )
     },
   },
   {
@@ -83,6 +92,13 @@ export const FETCH_CHECKS: readonly Check[] = [
       expectOk(await topic.fetch(partition, end, { partitionFields: { currentLeaderEpoch }, note }), causes)
       if (passed.has('list-offsets'))
         expectOk(await topic.listOffset(partition, LATEST, { currentLeaderEpoch, note }), causes)
+      const ahead = { currentLeaderEpoch: currentLeaderEpoch + 100 }
+      await session.prefer('A leader epoch that is newer than the broker’s gets UNKNOWN_LEADER_EPOCH.', async () => {
+        if (session.versionOf('Fetch') >= 9)
+          expectError(await topic.fetch(partition, end, { partitionFields: ahead }), 'UNKNOWN_LEADER_EPOCH', [])
+        if (passed.has('list-offsets') && session.versionOf('ListOffsets') >= 4)
+          expectError(await topic.listOffset(partition, LATEST, ahead), 'UNKNOWN_LEADER_EPOCH', [])
+      })
       if (!session.apis.has('OffsetForLeaderEpoch') || end === 0) return
       const topics = [
         { ...topic.names, partitions: [{ partition, currentLeaderEpoch, leaderEpoch: currentLeaderEpoch }] },
@@ -97,6 +113,7 @@ export const FETCH_CHECKS: readonly Check[] = [
           cause:
             'The present epoch ends where the log ends. Below that, a consumer assumes that the log was truncated.',
         })
+      await session.prefer('The present leader epoch ends where the log ends.', () => topic.expectEnd(field, partition))
     },
   },
 ]

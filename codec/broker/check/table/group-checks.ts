@@ -11,11 +11,10 @@ import {
   expectText,
   fail,
   Fault,
-  findElement,
   Skip,
 } from '../outcomes.ts'
-import type { CallOptions } from '../session.ts'
 import type { Check, Probe } from './check.ts'
+import { describeGroup, expectDescribed, expectListed, expectMember, ownAssignment } from './group-descriptions.ts'
 import { reportVersions } from './version-checks.ts'
 
 const STRANGER = 'wirescope-stranger'
@@ -24,8 +23,6 @@ const PAUSE_MS = 100
 const ON_UNKNOWN_MEMBER = 'Only on this error does a consumer that was removed drop its member id, and join again.'
 const ON_OLD_GENERATION =
   'On this error, a consumer that has missed a rebalance gives up its partitions, and joins again.'
-
-const ownAssignment = ({ topic }: Probe, member: GroupMember): Uint8Array => member.assignmentOf(topic.partitions)
 
 function expectMembers(reply: Field, members: readonly GroupMember[]): void {
   const listed = reply.get('Members')
@@ -41,9 +38,6 @@ function expectMembers(reply: Field, members: readonly GroupMember[]): void {
       'The leader gets the metadata that each member sent for the chosen protocol.',
     )
 }
-
-export const expectMember = (members: Field, id: string): Field =>
-  findElement(members, 'MemberId', id) ?? fail(`The member “${id}” is missing.`, { at: members })
 
 /** Joins and syncs as the only member. */
 async function leadAlone(probe: Probe, member: GroupMember, note: string): Promise<void> {
@@ -82,46 +76,23 @@ async function expectCommit(probe: Probe, member: GroupMember): Promise<void> {
   expectNumber(await fetchCommitted(probe, member.groupId), 1, [[-1, 'The commit of a member is not stored.']])
 }
 
-async function expectDescribed(probe: Probe, member: GroupMember): Promise<void> {
-  const reply = await member.call('DescribeGroups', { groups: [member.groupId] }, 'for a stable group with one member')
-  const group = reply.get('Groups').elements[0] ?? fail('Groups is empty.', { at: reply.get('Groups') })
-  expectOk(group)
-  expectText(group.get('GroupState'), 'Stable')
-  expectText(group.get('ProtocolType'), 'consumer')
-  expectText(group.get('ProtocolData'), member.protocol, { cause: 'It is the name of the chosen protocol.' })
-  const described = expectMember(group.get('Members'), member.id)
-  expectBytes(described.get('MemberAssignment'), ownAssignment(probe, member), 'Tools read the partitions from it.')
-  expectText(described.get('ClientId'), 'wirescope', { isMild: true })
-}
-
-export async function expectListed(
-  { session }: Probe,
-  groupId: string,
-  type: string,
-  options: CallOptions = {},
-): Promise<void> {
-  const { version = session.versionOf('ListGroups') } = options
-  const list = async (filters: Record<string, string[]>, note: string): Promise<Field> => {
-    const reply = await session.call('ListGroups', filters, { ...options, note })
-    expectOk(reply)
-    return reply.get('Groups')
-  }
-  const expectGroup = (groups: Field): Field =>
-    findElement(groups, 'GroupId', groupId) ?? fail(`The stable group “${groupId}” is missing.`, { at: groups })
-  const group = expectGroup(await list({}, 'for all groups'))
-  expectText(group.get('ProtocolType'), 'consumer', { cause: 'Admin clients tell consumer groups by it.' })
-  expectText(group.get('GroupState'), 'Stable')
-  if (version < 4) return
-  expectGroup(await list({ statesFilter: ['Stable'], typesFilter: [type] }, 'with filters that the group matches'))
-  const wrong = findElement(await list({ statesFilter: ['Empty'] }, 'for empty groups'), 'GroupId', groupId)
-  if (wrong) fail('The stable group is listed.', { at: wrong, cause: 'StatesFilter is ignored.' })
-}
-
-async function expectLeaving(member: GroupMember): Promise<void> {
+async function expectLeaving({ session, passed }: Probe, member: GroupMember): Promise<void> {
   const memberId = member.id
   await member.leave()
   const reply = await member.heartbeat('from a member that has left', { memberId })
   expectError(reply, 'UNKNOWN_MEMBER_ID', [[0, 'The member is still in the group, and keeps its partitions.']])
+  await session.prefer('LeaveGroup refuses an unknown member.', async () => {
+    const body = { groupId: member.groupId, memberId, members: [{ memberId }] }
+    const again = await member.call('LeaveGroup', body, 'from a member that has left')
+    expectError(again.get('Members').elements[0] ?? again, 'UNKNOWN_MEMBER_ID', [])
+  })
+  if (!passed.has('group-describe')) return
+  await session.prefer('A group whose last member has left is Empty.', async () => {
+    const group = await describeGroup(member, member.groupId, 'after the last member has left')
+    expectOk(group)
+    expectText(group.get('GroupState'), 'Empty')
+    if (group.get('Members').elements.length > 0) fail('Members is not empty.', { at: group.get('Members') })
+  })
 }
 
 async function expectRebalance({ session }: Probe, member: GroupMember, note: string): Promise<void> {
@@ -185,7 +156,7 @@ const LIFE: readonly (readonly [
     'group-list',
     (probe, member) => expectListed(probe, member.groupId, 'classic', member.optionsFor('ListGroups')),
   ],
-  ['LeaveGroup', 'group-leave', (_, member) => expectLeaving(member)],
+  ['LeaveGroup', 'group-leave', expectLeaving],
 ]
 
 /** The groups run at the same time, because Kafka lets each new one wait for more members. */
@@ -240,6 +211,15 @@ export const GROUP_CHECKS: readonly Check[] = [
               expectExactError(await member.call(api, { ...member.identity, ...changes }, note), error, reaction),
             { key: `fencing ${error}` },
           )
+      await probe.session.prefer('JoinGroup refuses a protocol type other than the group’s.', async () => {
+        const reply = await member.askToJoin('with another protocol type', { protocolType: 'wirescope' })
+        expectError(reply, 'INCONSISTENT_GROUP_PROTOCOL', [])
+      })
+      await probe.session.prefer('JoinGroup refuses a member id that the coordinator has not given out.', async () => {
+        const stranger = new GroupMember(probe, member.groupId)
+        stranger.id = STRANGER
+        expectError(await stranger.askToJoin('from an unknown member'), 'UNKNOWN_MEMBER_ID', [])
+      })
     },
   },
   {
@@ -309,7 +289,7 @@ export const GROUP_CHECKS: readonly Check[] = [
     id: 'group-leave',
     expected: 'LeaveGroup removes the member, and starts a rebalance. The group keeps its offsets.',
     after: ['group-join'],
-    uses: ['group-commit', 'group-rebalance'],
+    uses: ['group-commit', 'group-describe', 'group-rebalance'],
     keepsMember: true,
     async run(probe) {
       probe.session.require('LeaveGroup')
@@ -321,7 +301,7 @@ export const GROUP_CHECKS: readonly Check[] = [
         await leadAlone(probe, member, 'again, after the other member has left')
       }
       if (commits) await expectCommit(probe, member)
-      await expectLeaving(member)
+      await expectLeaving(probe, member)
       if (!commits) return
       expectNumber(await fetchCommitted(probe, member.groupId), 1, [
         [-1, 'The offsets have gone with the last member.'],
@@ -335,6 +315,7 @@ export const GROUP_CHECKS: readonly Check[] = [
     id: 'group-static',
     expected: 'A static member that restarts gets its assignment back, and its old id is fenced (KIP-345).',
     after: ['group-join'],
+    uses: ['group-describe'],
     async run(probe) {
       probe.session.require('JoinGroup', 5)
       for (const api of ['SyncGroup', 'Heartbeat']) probe.session.require(api, 3)
@@ -355,6 +336,10 @@ export const GROUP_CHECKS: readonly Check[] = [
         'FENCED_INSTANCE_ID',
         'Only this error stops the older of two consumers with one group.instance.id.',
       )
+      await probe.session.prefer('A static member restarts without a rebalance.', () =>
+        expectNumber(reply.get('GenerationId'), old.generation),
+      )
+      if (probe.passed.has('group-describe')) await expectDescribed(probe, restarted)
     },
   },
   {

@@ -1,7 +1,7 @@
 /** Records go in, get their offsets, and come back. */
 import { ERROR } from '../../../catalog/api-keys.ts'
 import { BATCH_OFFSETS } from '../../../records/batch-header.ts'
-import { EARLIEST, expectPosition, LATEST } from '../expectations/offsets.ts'
+import { EARLIEST, EARLIEST_LOCAL, expectPosition, LATEST, MAX_TIMESTAMP } from '../expectations/offsets.ts'
 import { expectNoRecords, listFetched } from '../expectations/records.ts'
 import {
   expectError,
@@ -15,7 +15,8 @@ import {
   skip,
 } from '../outcomes.ts'
 import { BY_TOPIC_ID, NOT_CREATED } from '../session.ts'
-import { type Append, SAMPLE_STEP_MS } from '../topic-client.ts'
+import { expectFoundByTime, FIRST_WITH_NEWEST, search, softenSearchFault } from '../time-search.ts'
+import { type Append, BASE_OFFSET_RULE, SAMPLE_STEP_MS } from '../topic-client.ts'
 import type { Check, Probe } from './check.ts'
 import { UNKNOWN_TOPIC_ID } from './metadata-checks.ts'
 
@@ -24,32 +25,41 @@ const [MID_BATCH, END_OF_BATCH, LAST] = [5, 9, 14]
 const FAR = 1e9
 /** Less than any batch with a record. */
 const TINY_LIMIT = 60
-/** The timestamps with which ListOffsets asks for the newest record (v7), and for the start of the local log (v8). */
-const [MAX_TIMESTAMP, EARLIEST_LOCAL] = [-3, -4]
 /** In the year 2255. */
 const DISTANT_TIME = 9e12
 
 const offsetAt = async ({ topic }: Probe, index: number): Promise<number> =>
   (await topic.findSample())[index]!.place.offset
 
-async function expectFoundByTime({ topic }: Probe, time: number, index: number, version: number): Promise<void> {
-  const { timestamp, place } = (await topic.findSample())[index]!
-  const note =
-    time === MAX_TIMESTAMP
-      ? 'for the newest record'
-      : `for a time ${time < timestamp ? 'between two records' : 'of a record'}`
-  const result = await topic.listOffset(topic.first, time, { version, note })
-  expectOk(result)
-  const field = result.get('Offset')
-  // A record of another producer or run can be elsewhere in the log, and later in time.
-  const isElsewhere = field.number >= 0 && field.number !== place.offset
-  const found = isElsewhere ? (await topic.peek(topic.first, field.number)).flatMap(({ records }) => records) : []
-  const rival = found.find(
-    (one) => Number(one.offset) === field.number && Number(one.timestamp) >= (time < 0 ? timestamp : time),
-  )
-  if (rival && (time === MAX_TIMESTAMP || field.number < place.offset)) return
-  expectNumber(field, place.offset, [[place.base, 'That is the start of the batch, not the record.']])
-  expectNumber(result.get('Timestamp'), timestamp, [[undefined, 'It is the timestamp of the record that was found.']])
+async function expectSearches({ session, topic, usable }: Probe, version: number): Promise<void> {
+  const sample = await topic.findSample()
+  const [middle, asked] = [sample[MID_BATCH]!, (note: string) => ({ version, note })]
+  await expectFoundByTime(topic, middle.timestamp, middle, asked('for the time of a record'))
+  await expectFoundByTime(topic, middle.timestamp - SAMPLE_STEP_MS / 2, middle, asked('for a time between two records'))
+  const none = await search(topic, DISTANT_TIME, asked('for a time after all records'))
+  expectNumber(none.get('Offset'), -1, [
+    [undefined, 'No record is that late. Clients then go to the end by themselves.'],
+  ])
+  const start = (await search(topic, 0, asked('for a time before all records'))).get('Offset')
+  if (start.number < 0 || start.number > sample[0]!.place.offset)
+    fail(`Offset is ${start.number}, but should be that of the first record.`, { at: start })
+  if (version >= 8) {
+    const local = await topic.listOffset(topic.first, EARLIEST_LOCAL, asked('for the start of the local log'))
+    expectPosition(local, EARLIEST, {})
+    if (topic.isNew) expectNumber(local.get('Offset'), 0)
+  }
+  // When it is repeated, the sample is no longer the newest, and the second partition has records.
+  if (usable.has('timestamp')) return
+  const hasNewest = version >= FIRST_WITH_NEWEST
+  if (hasNewest) await expectFoundByTime(topic, MAX_TIMESTAMP, sample[LAST]!, asked('for the newest record'))
+  await session.prefer('A search in an empty log finds the offset -1.', async () => {
+    for (const time of hasNewest ? [0, MAX_TIMESTAMP] : [0]) {
+      const result = await topic.listOffset(topic.second, time, asked('for an empty log'))
+      if ((await topic.listOffset(topic.second, LATEST)).get('Offset').number !== 0) return
+      expectOk(result)
+      expectNumber(result.get('Offset'), -1)
+    }
+  })
 }
 
 function explainLateStart(start: number, end: number): string | undefined {
@@ -97,12 +107,12 @@ export const LOG_CHECKS: readonly Check[] = [
       if (!passed.has('offsets')) topic.log.ends.clear()
       // A broker lists a new partition a moment before it serves it.
       const repeatOn = topic.isNew ? NOT_CREATED : undefined
-      await topic.produce([[topic.first, await topic.makeBatch(1)]], { version, repeatOn })
+      await topic.produce([[topic.first, await topic.makeBatch(1)]], { version, repeatOn, asksForEnd: true })
     },
   },
   {
     id: 'offsets',
-    expected: 'Produce responds with the offset of the first record, and each record takes one offset.',
+    expected: BASE_OFFSET_RULE,
     after: ['produce'],
     run: ({ topic }) => topic.writeSample(true),
   },
@@ -170,16 +180,19 @@ export const LOG_CHECKS: readonly Check[] = [
       const ifSilent = 'The broker waits for records beyond MaxWaitMs, or fails when there are none.'
       const result = await topic.fetch(topic.first, end, { version, ifSilent })
       expectNoRecords(result, end, {}, session.warn)
-      await topic.noteEnd(result.get('HighWatermark'), topic.first)
+      await topic.noteEnds(result, topic.first)
     },
   },
   {
     id: 'out-of-range',
     expected: 'A Fetch beyond the end of the log gets OFFSET_OUT_OF_RANGE.',
     after: ['log-end'],
-    async run({ topic }) {
+    async run({ session, topic }) {
       const result = await topic.fetch(topic.first, (await topic.findEnd()) + FAR)
       expectExactError(result, 'OFFSET_OUT_OF_RANGE', 'Without exactly this error, a consumer never resets its offset.')
+      await session.prefer('A Fetch before the start of the log gets OFFSET_OUT_OF_RANGE.', async () =>
+        expectError(await topic.fetch(topic.first, -1, { partitionMaxBytes: 1 }), 'OFFSET_OUT_OF_RANGE', []),
+      )
     },
   },
   {
@@ -201,6 +214,11 @@ export const LOG_CHECKS: readonly Check[] = [
           cause: 'PartitionMaxBytes is ignored.',
           isMild: true,
         })
+      await probe.session.prefer('No batch follows the first one if that exceeds MaxBytes.', async () => {
+        const limited = await topic.fetch(topic.first, from, { fields: { maxBytes: TINY_LIMIT } })
+        if (listFetched(limited).length > 1)
+          fail(`Several batches exceed the limit of ${TINY_LIMIT} bytes.`, { at: limited.get('Records') })
+      })
     },
   },
   {
@@ -208,27 +226,10 @@ export const LOG_CHECKS: readonly Check[] = [
     expected: 'ListOffsets with a timestamp gives the first record at or after that time, or -1 if there is none.',
     after: ['list-offsets', 'offsets'],
     unless: ['fetch'],
-    isMild: true,
     api: 'ListOffsets',
     async run(probe, version = probe.session.versionOf('ListOffsets')) {
-      const { topic, usable } = probe
-      if (topic.log.hasAppendTime) skip('the topic has LogAppendTime')
-      const sample = await topic.findSample()
-      await expectFoundByTime(probe, sample[MID_BATCH]!.timestamp, MID_BATCH, version)
-      await expectFoundByTime(probe, sample[MID_BATCH]!.timestamp - SAMPLE_STEP_MS / 2, MID_BATCH, version)
-      const none = await topic.listOffset(topic.first, DISTANT_TIME, { version, note: 'for a time after all records' })
-      expectOk(none)
-      expectNumber(none.get('Offset'), -1, [
-        [undefined, 'No record is that late. Clients then go to the end by themselves.'],
-      ])
-      const all = await topic.listOffset(topic.first, 0, { version, note: 'for a time before all records' })
-      expectOk(all)
-      const start = all.get('Offset')
-      if (start.number < 0 || start.number > sample[0]!.place.offset)
-        fail(`Offset is ${start.number}, but should be that of the first record.`, { at: start })
-      // When it is repeated, the sample is no longer the newest.
-      if (version >= 7 && !usable.has('timestamp')) await expectFoundByTime(probe, MAX_TIMESTAMP, LAST, version)
-      if (version >= 8) expectPosition(await topic.listOffset(topic.first, EARLIEST_LOCAL, { version }), EARLIEST, {})
+      if (probe.topic.log.hasAppendTime) skip('the topic has LogAppendTime')
+      await expectSearches(probe, version).catch(softenSearchFault)
     },
   },
   {

@@ -13,13 +13,14 @@ import {
   hasNextPage,
   isLoopback,
 } from '../expectations/topics.ts'
-import { blame, expectOk, expectText, fail, Fault, findElement, skip, toGuess } from '../outcomes.ts'
+import { blame, expectError, expectOk, expectText, fail, Fault, findElement, skip, toGuess } from '../outcomes.ts'
 import type { Body } from '../requests.ts'
 import { BY_TOPIC_ID, type CallOptions, NOT_CREATED, type Session } from '../session.ts'
 import type { Check, Probe } from './check.ts'
 
 /** Before it, a request that names a topic can create it. */
 const FIRST_HARMLESS_VERSION = 4
+const FIRST_WITH_OPERATIONS = 8
 /** So many partitions are asked whether this broker leads them. */
 const MAX_ASKED = 100
 /** With LISTENER_NOT_FOUND, the leader lacks the listener that was reached. */
@@ -74,13 +75,15 @@ export async function askToCreate(
   return results.elements[0] ?? fail('Topics is empty.', { at: results })
 }
 
-/** Whether CreateTopics has created it. `create-topics` judges that API. */
-async function createTopic({ session, topic }: Probe, numPartitions: number): Promise<boolean> {
+/** The result of CreateTopics, if that has created it. `create-topics` judges that API. */
+async function createTopic({ session, topic }: Probe, numPartitions: number): Promise<Field | undefined> {
   const result = await session.aside(() => {
     const replicationFactor = session.versionOf('CreateTopics') >= FIRST_WITH_DEFAULTS ? -1 : 1
     return askToCreate(session, { name: topic.name, numPartitions, replicationFactor }, false)
   })
-  return result?.get('ErrorCode').number === 0
+  if (result?.get('ErrorCode').number !== 0) return undefined
+  session.review(result.body)
+  return result
 }
 
 /** Creates the topic if the run writes: with CreateTopics, or else on demand. Some courses have no Metadata. */
@@ -95,7 +98,8 @@ async function describeTopic(probe: Probe): Promise<Field> {
   if (!session.options.allowsWrites || !isUnknown(findTopic(reply, name))) return reply
   topic.isNew = true
   const count = PARTITIONS_PER_BROKER * Math.max(1, reply.get('Brokers').elements.length)
-  if (!(await createTopic(probe, count))) return ask(true, NOT_CREATED)
+  const result = await createTopic(probe, count)
+  if (!result) return ask(true, NOT_CREATED)
   const created = await ask(false, NOT_CREATED)
   const described = expectListed(created, name)
   expectOk(described, [[ERROR.UNKNOWN_TOPIC_OR_PARTITION, 'CreateTopics has responded that it created the topic.']])
@@ -105,6 +109,11 @@ async function describeTopic(probe: Probe): Promise<Field> {
       new Fault(`The topic has ${partitions.elements.length} partitions, but CreateTopics asked for ${count}.`, {
         at: partitions,
       }),
+    )
+  const id = described.get('TopicId').value
+  if (typeof id === 'string' && id !== ZERO_UUID)
+    await session.prefer('CreateTopics returns the id that the topic has in Metadata.', () =>
+      expectText(result.get('TopicId'), id),
     )
   return created
 }
@@ -136,6 +145,19 @@ function expectSameId(session: Session, topic: Field): void {
       cause: 'A topic keeps its id in all responses.',
       key: 'topic-id',
     })
+}
+
+function expectController(session: Session, field: Field): void {
+  if (field.number < 0)
+    session.warn(
+      new Fault(`ControllerId is ${field.number}.`, {
+        at: field,
+        expected: 'ControllerId names a broker that takes admin requests. In Kafka with KRaft, that is any broker.',
+        cause: 'Without a controller, the Java admin client never sends CreateTopics, and times out.',
+        key: 'controller',
+        isMild: !session.apis.has('CreateTopics'),
+      }),
+    )
 }
 
 function expectPartitionCount(topic: Field, count: number): void {
@@ -193,7 +215,14 @@ export const METADATA_CHECKS: readonly Check[] = [
     async run({ session, topic, usable }, version = session.versionOf('Metadata')) {
       const reply = await askMetadata(session, undefined, version)
       expectOk(reply)
+      expectController(session, reply.get('ControllerId'))
       if (!usable.has('topic') || topic.partitionCount === 0) return
+      if (version >= FIRST_WITH_OPERATIONS) {
+        const flags = { includeTopicAuthorizedOperations: true, includeClusterAuthorizedOperations: true }
+        await session.prefer('Metadata gives the authorized operations on request (KIP-430).', () =>
+          session.call('Metadata', { ...metadataBody(version, [topic.name]), ...flags }, { version }),
+        )
+      }
       await session.tolerate(() => {
         const listed = findTopic(reply, topic.name)
         if (!listed)
@@ -245,6 +274,11 @@ export const METADATA_CHECKS: readonly Check[] = [
       const found = findElement(topics, 'TopicId', topicId) ?? fail('The topic is missing.', { at: topics })
       expectOk(found)
       expectText(found.get('Name'), topic.name)
+      await session.prefer('Metadata lists an unknown topic id with UNKNOWN_TOPIC_ID.', async () => {
+        const unknown = { ...body, topics: [{ topicId: UNKNOWN_TOPIC_ID, name: null }] }
+        const reply = await session.call('Metadata', unknown, { note: 'for an unknown topic id' })
+        for (const one of reply.get('Topics').elements) expectError(one, 'UNKNOWN_TOPIC_ID', [])
+      })
     },
   },
   {

@@ -2,7 +2,7 @@
 import type { Field } from '../../../rules/field.ts'
 import { show } from '../../../rules/response/breach.ts'
 import type { WrittenBatch } from '../known-log.ts'
-import { expectError, expectNumber, expectOk, fail } from '../outcomes.ts'
+import { expectError, expectNumber, expectOk, fail, hasCode, skip } from '../outcomes.ts'
 import type { Session } from '../session.ts'
 import type { TopicClient } from '../topic-client.ts'
 import type { Check } from './check.ts'
@@ -12,7 +12,6 @@ export interface ProducerId {
   readonly producerEpoch: number
 }
 
-const INVALID_TRANSACTION_TIMEOUT = 50
 /** Without a transactional id, the timeout means nothing. Java, librdkafka and franz-go send these. */
 const UNUSED_TIMEOUTS = [2 ** 31 - 1, -1, 0]
 
@@ -28,7 +27,7 @@ async function initProducer(
 ): Promise<Field> {
   const note = `with the timeout ${transactionTimeoutMs}`
   const reply = await session.call('InitProducerId', { transactionalId: null, transactionTimeoutMs }, { version, note })
-  if (reply.get('ErrorCode').number === INVALID_TRANSACTION_TIMEOUT)
+  if (hasCode(reply, 'INVALID_TRANSACTION_TIMEOUT'))
     fail('ErrorCode is 50 (INVALID_TRANSACTION_TIMEOUT), but should be 0 (no error).', {
       at: reply.get('ErrorCode'),
       cause: 'Without a transactional id, the timeout is ignored.',
@@ -91,6 +90,7 @@ export const PRODUCER_CHECKS: readonly Check[] = [
     unless: ['sequence'],
     isMild: true,
     async run({ session, topic }) {
+      if (topic.misreportsOffsets) skip('it needs the right BaseOffset')
       const producer = readProducerId(await initProducer(session))
       const make = (baseSequence: number): Promise<WrittenBatch> => topic.makeBatch(2, { ...producer, baseSequence })
       const [first, second, third] = [await make(0), await make(2), await make(4)]
@@ -101,6 +101,16 @@ export const PRODUCER_CHECKS: readonly Check[] = [
         note: 'with the sequence number 8, where 6 is due',
       })
       expectError(result, 'OUT_OF_ORDER_SEQUENCE_NUMBER', [[0, 'After a lost batch, the records get out of order.']])
+      await session.prefer('After a batch in a new epoch, the producer’s old epoch is refused.', async () => {
+        const next = { ...producer, producerEpoch: producer.producerEpoch + 1, baseSequence: 0 }
+        await topic.produce([[topic.first, await topic.makeBatch(1, next)]])
+        topic.log.ends.clear()
+        expectError(
+          await topic.offer(topic.first, await make(6), { note: 'in an old epoch' }),
+          'INVALID_PRODUCER_EPOCH',
+          [],
+        )
+      })
     },
   },
 ]

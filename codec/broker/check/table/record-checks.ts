@@ -1,10 +1,12 @@
 /** Whatever a producer can put into a record or a batch comes back unchanged. */
 import { utf8Encode } from '../../../bytes/utf8.ts'
 import { ERROR } from '../../../catalog/api-keys.ts'
-import type { BatchOptions, RecordShape } from '../known-log.ts'
+import { MAX_TIMESTAMP } from '../expectations/offsets.ts'
+import type { BatchOptions, RecordShape, WrittenBatch } from '../known-log.ts'
 import { skip } from '../outcomes.ts'
+import { expectFoundByTime, FIRST_WITH_NEWEST } from '../time-search.ts'
 import type { TopicClient } from '../topic-client.ts'
-import type { Check } from './check.ts'
+import type { Check, Probe } from './check.ts'
 import { isFaultAt } from './log-checks.ts'
 
 const EMPTY = new Uint8Array()
@@ -25,12 +27,28 @@ async function roundTrip(topic: TopicClient, shapes: readonly RecordShape[], not
   await topic.roundTrip(await topic.makeBatch(shapes.length, { shapes }), { note })
 }
 
-/** The batch after it shows whether its records were counted. */
-async function expectCompressed(topic: TopicClient, codec: string, options: BatchOptions): Promise<void> {
-  await topic.findEnd()
-  await topic.roundTrip(await topic.makeBatch(6, { ...options, valueLength: 80 }), {
-    note: `for a batch with ${codec}`,
+/** Searches for the newest record of the last batch. */
+async function expectSearchable(
+  { session, topic, passed }: Probe,
+  { records }: WrittenBatch,
+  kind: string,
+): Promise<void> {
+  if (!passed.has('timestamp') || session.notes.own.length > 0) return
+  const newest = records.reduce((a, b) => (b.timestamp > a.timestamp ? b : a))
+  await session.prefer(`ListOffsets finds a record by its time, also in ${kind}.`, async () => {
+    await expectFoundByTime(topic, newest.timestamp, newest, { note: `for the time of a record in ${kind}` })
+    if (session.versionOf('ListOffsets') >= FIRST_WITH_NEWEST)
+      await expectFoundByTime(topic, MAX_TIMESTAMP, newest, { note: `for the newest record, in ${kind}` })
   })
+}
+
+/** The batch after it shows whether its records were counted. */
+async function expectCompressed(probe: Probe, codec: string, options: BatchOptions): Promise<void> {
+  const { topic } = probe
+  await topic.findEnd()
+  const batch = await topic.makeBatch(6, { ...options, valueLength: 80, shapes: [{}, {}, { delay: 6 }] })
+  await topic.roundTrip(batch, { note: `for a batch with ${codec}` })
+  await expectSearchable(probe, batch, 'a compressed batch')
   await topic.produce([[topic.first, await topic.makeBatch(1)]], { note: `after a batch with ${codec}` })
 }
 
@@ -70,16 +88,20 @@ export const RECORD_CHECKS: readonly Check[] = [
     id: 'many-records',
     expected: `A batch of ${MANY_RECORDS} records comes back whole, also if their timestamps are not in order.`,
     after: ['fetch'],
-    async run({ topic }) {
+    uses: ['timestamp'],
+    async run(probe) {
       const shapes = Array.from({ length: MANY_RECORDS }, (_, i) => ({ delay: (i * 7 + 100) % MANY_RECORDS }))
-      await roundTrip(topic, shapes, `for ${MANY_RECORDS} records, some of them older than the first`)
+      const batch = await probe.topic.makeBatch(MANY_RECORDS, { shapes })
+      await probe.topic.roundTrip(batch, { note: `for ${MANY_RECORDS} records, some of them older than the first` })
+      await expectSearchable(probe, batch, 'a batch whose timestamps are not in order')
     },
   },
   {
     id: 'compressed',
     expected: 'The records of a batch with gzip take their offsets, and come back.',
     after: ['fetch'],
-    run: ({ topic }) => expectCompressed(topic, 'gzip', { attributes: GZIP }),
+    uses: ['timestamp'],
+    run: (probe) => expectCompressed(probe, 'gzip', { attributes: GZIP }),
   },
 ]
 
@@ -89,7 +111,8 @@ export const DEMANDING_CHECKS: readonly Check[] = [
     id: 'codecs',
     expected: 'Batches with snappy, lz4 and zstd come back too.',
     after: ['compressed'],
-    async run({ session, topic }) {
+    async run(probe) {
+      const { session, topic } = probe
       const codecs: [string, BatchOptions][] = [
         ['snappy, framed as by the Java client', { attributes: SNAPPY }],
         ['raw snappy, as from librdkafka and franz-go', { isRawSnappy: true }],
@@ -100,7 +123,7 @@ export const DEMANDING_CHECKS: readonly Check[] = [
         codecs.push(['zstd', { attributes: ZSTD }])
       for (const [codec, options] of codecs)
         await session.tolerate(() =>
-          expectCompressed(topic, codec, options).catch((error: unknown) => {
+          expectCompressed(probe, codec, options).catch((error: unknown) => {
             topic.log.ends.clear()
             throw error
           }),

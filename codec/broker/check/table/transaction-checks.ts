@@ -1,10 +1,23 @@
 /** Transactions, as a consumer with `isolation.level=read_committed` sees them. */
 import type { Field } from '../../../rules/field.ts'
-import { fetchCommitted } from '../commits.ts'
+import { fetchCommits, fetchCommitted } from '../commits.ts'
 import { LATEST } from '../expectations/offsets.ts'
 import { type FetchedBatch, listFetched } from '../expectations/records.ts'
 import type { WrittenBatch } from '../known-log.ts'
-import { expectExactError, expectNumber, expectOk, fail, Fault, findElement, hasCode, skip } from '../outcomes.ts'
+import {
+  expectError,
+  expectExactError,
+  expectNumber,
+  expectOk,
+  expectText,
+  fail,
+  Fault,
+  findElement,
+  findPartition,
+  hasCode,
+  skip,
+} from '../outcomes.ts'
+import { expectFoundByTime } from '../time-search.ts'
 import { type Protocol, TransactionalProducer } from '../transactional-producer.ts'
 import type { Check, Probe } from './check.ts'
 import { reportVersions } from './version-checks.ts'
@@ -113,9 +126,40 @@ async function expectHidden({ session, topic, passed }: Probe, open: WrittenBatc
   )
 }
 
+/** What the other requests show of an open transaction. */
+async function expectIsolated({ session, topic, passed }: Probe, open: WrittenBatch): Promise<void> {
+  const [first, note] = [open.records[0]!, 'during a transaction']
+  await session.prefer('With read_uncommitted, the records of an open transaction are part of the log.', async () => {
+    await topic.readBack(topic.first, startOf(open), startOf(open), { note })
+    if (!passed.has('list-offsets')) return
+    const end = (await topic.listOffset(topic.first, LATEST, { note })).get('Offset')
+    if (end.number < endOf(open)) fail(`Offset is ${end.number}, but the log ends at ${endOf(open)}.`, { at: end })
+  })
+  if (!passed.has('timestamp') || session.versionOf('ListOffsets') < 2) return
+  await session.prefer(
+    'A search by time finds a record of an open transaction only with read_uncommitted.',
+    async () => {
+      await expectFoundByTime(topic, first.timestamp, first, { note })
+      const result = await topic.listOffset(topic.first, first.timestamp, { isolationLevel: 1, note })
+      expectOk(result)
+      const field = result.get('Offset')
+      if (field.number >= startOf(open))
+        fail(`Offset is ${field.number}, but a transaction is open at offset ${startOf(open)}.`, {
+          at: field,
+          cause:
+            'With IsolationLevel 1, the search ends before the last stable offset, and gives -1 if it finds nothing.',
+        })
+    },
+  )
+}
+
 async function expectCommit(probe: Probe, producer: TransactionalProducer): Promise<void> {
   const batch = await producer.send()
-  await probe.session.tolerate(() => expectHidden(probe, batch), { key: 'open transaction' })
+  const expectOpen = async (): Promise<void> => {
+    await expectHidden(probe, batch)
+    await expectIsolated(probe, batch)
+  }
+  await probe.session.tolerate(expectOpen, { key: 'open transaction' })
   await producer.end(true)
   await awaitStable(probe, batch)
   await expectDelivered(probe, startOf(batch), batch)
@@ -132,26 +176,64 @@ async function expectAbort(probe: Probe, producer: TransactionalProducer): Promi
 }
 
 async function expectOffsets(probe: Probe, producer: TransactionalProducer): Promise<void> {
-  const { session, coordinators } = probe
+  const { session, topic, coordinators, passed } = probe
   const group = await coordinators.findOwnId('group')
   const fetchStable = (note: string): Promise<Field> =>
     fetchCommitted(probe, group, { fields: { requireStable: true }, note })
-  await producer.sendOffset(group, 5)
+  const { version } = await producer.sendOffset(group, 5)
   await session.tolerate(async () => {
     const early = await fetchCommitted(probe, group, { note: 'during a transaction with an offset' })
     expectNumber(early, -1, [[5, 'The offset counts only when its transaction commits.']])
   })
+  await session.prefer(
+    'With RequireStable, an offset in an open transaction gets UNSTABLE_OFFSET_COMMIT (KIP-447).',
+    async () => {
+      session.require('OffsetFetch', 7)
+      const options = {
+        fields: { requireStable: true },
+        repeatOn: [],
+        note: 'with RequireStable, during a transaction',
+      }
+      expectError(
+        findPartition(await fetchCommits(probe, group, [topic.first], options), topic.first),
+        'UNSTABLE_OFFSET_COMMIT',
+        [],
+      )
+    },
+  )
   await producer.end(true)
   const stored = await session.poll(
     () => fetchStable('after a committed transaction'),
     ({ number }) => number === 5,
   )
   expectNumber(stored, 5, [[-1, 'The offset of a committed transaction is not stored.']])
+  if (passed.has('commit-values'))
+    await session.prefer('An offset in a transaction keeps its metadata and its leader epoch.', () => {
+      expectText(stored.sibling('Metadata'), producer.transactionalId)
+      if (version >= 2) expectNumber(stored.sibling('CommittedLeaderEpoch'), topic.leaderEpochs.get(topic.first) ?? -1)
+    })
   await producer.sendOffset(group, 9)
   await producer.end(false)
   expectNumber(await fetchStable('after an aborted transaction'), 5, [
     [9, 'The offset of an aborted transaction is stored.'],
   ])
+}
+
+/** For a producer that never begins a transaction. */
+async function expectCoordinatorRules(probe: Probe): Promise<void> {
+  const [{ session }, idle] = [probe, await createProducer(probe)]
+  await session.prefer('EndTxn refuses a commit if no transaction has begun.', async () =>
+    expectError(await idle.askToEnd(true, 'before any transaction'), 'INVALID_TXN_STATE', []),
+  )
+  await session.prefer('A transactional id needs a timeout above 0.', async () =>
+    expectError(await idle.askToInit('with the timeout 0', 0), 'INVALID_TRANSACTION_TIMEOUT', []),
+  )
+  await session.prefer('A transactional id keeps its producer id, and gets the next epoch.', async () => {
+    const { producerId, producerEpoch } = idle.producer
+    const reply = await idle.init('again')
+    expectNumber(reply.get('ProducerId'), Number(producerId))
+    expectNumber(reply.get('ProducerEpoch'), producerEpoch + 1)
+  })
 }
 
 /** Each part, by the check that has passed with it. */
@@ -167,7 +249,7 @@ export const TRANSACTION_CHECKS: readonly Check[] = [
     id: 'transaction',
     expected: 'A read_committed consumer gets the records of a transaction once it is committed, and not before.',
     after: ['producer-id', 'fetch', 'coordinator', 'same-connection', 'connections'],
-    uses: ['list-offsets'],
+    uses: ['list-offsets', 'timestamp'],
     unless: ['sequence'],
     run: async (probe) => expectCommit(probe, await createProducer(probe)),
   },
@@ -181,6 +263,7 @@ export const TRANSACTION_CHECKS: readonly Check[] = [
     id: 'transaction-offsets',
     expected: 'An offset in a transaction is committed with it, or dropped with it.',
     after: ['transaction', 'commit'],
+    uses: ['commit-values'],
     async run(probe) {
       for (const api of ['AddOffsetsToTxn', 'TxnOffsetCommit']) probe.session.require(api)
       await expectOffsets(probe, await createProducer(probe))
@@ -206,9 +289,14 @@ export const TRANSACTION_CHECKS: readonly Check[] = [
       if (!hasCode(late, 'PRODUCER_FENCED')) expectExactError(late, 'INVALID_PRODUCER_EPOCH', reaction)
       const ending = await old.askToEnd(true, 'from a producer that is fenced')
       if (!hasCode(ending, 'INVALID_PRODUCER_EPOCH')) expectExactError(ending, 'PRODUCER_FENCED', reaction)
+      await probe.session.prefer('AddPartitionsToTxn refuses a producer that is fenced.', async () => {
+        const result = await old.askToAddPartition('from a producer that is fenced')
+        if (!hasCode(result, 'INVALID_PRODUCER_EPOCH')) expectError(result, 'PRODUCER_FENCED', [])
+      })
       await successor.end(true)
       await awaitStable(probe, committed)
       await expectDelivered(probe, startOf(open), committed)
+      await expectCoordinatorRules(probe)
     },
   },
   {

@@ -49,8 +49,10 @@ export function reportVersions(session: Session, faults: readonly Fault[]): void
     ({ details }) => `${details.exchange?.request.api} ${details.isMild === true}`,
   ).values()) {
     const [{ message, details }] = some as [Fault]
-    const names = describeVersions(some.flatMap((fault) => fault.details.exchange?.request ?? []))
-    session.warn(new Fault(`${names}: ${message}`, { ...details, cause: `${details.cause ?? ''} ${advice}`.trim() }))
+    const requests = some.flatMap((fault) => fault.details.exchange?.request ?? [])
+    const isOnlyOne = requests.every(({ name }) => name === requests[0]!.name)
+    const actual = isOnlyOne ? message : `${message} Affected: ${describeVersions(requests)}.`
+    session.warn(new Fault(actual, { ...details, cause: `${details.cause ?? ''} ${advice}`.trim() }))
   }
 }
 

@@ -1,0 +1,16 @@
+/** Changes to the bytes that the broker in memory responds with. */
+import type { MemoryBroker } from './memory-broker.ts'
+
+export type Tamper = ConstructorParameters<typeof MemoryBroker>[2]
+
+export const inApi =
+  (name: string, change: (bytes: Buffer, version: number) => Buffer): Tamper =>
+  (bytes, api, version) =>
+    api === name ? change(bytes, version) : bytes
+export function withSize(bytes: Buffer, excess = 0) {
+  bytes.writeInt32BE(bytes.length - 4 + excess)
+  return bytes
+}
+export const withoutTail = (bytes: Buffer, count: number) => withSize(bytes.subarray(0, -count))
+
+export const withSurplus = (bytes: Buffer) => withSize(Buffer.concat([bytes, Buffer.alloc(1)]))
