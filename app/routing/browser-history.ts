@@ -40,6 +40,8 @@ export interface HistoryEntry {
   readonly calculators?: Readonly<Record<string, Readonly<Partial<Record<string, string>>>>>
   /** The message schemas that came with the document's link. */
   readonly schemas?: KeptSchemas | undefined
+  /** The schemas of a link, from when they leave the URL until they are read. A reload can come between. */
+  readonly unreadSchemas?: string | undefined
   /** The filter of the table of pasted records. */
   readonly recordFilter?: string
   /** The open record of the exchange or batch that the URL names. */

@@ -88,6 +88,20 @@ test('Use Kafka’s schema keeps the file of a link', async ({ page, browser }) 
   await other.close()
 })
 
+test('a reload before the schema of a link is read does not lose it', async ({ page, browser }) => {
+  await openApi(page, 'Heartbeat', '?v=4')
+  await addZone(page, '4+', 0)
+  await expect(schemaLine(page)).toBeVisible()
+  const [link, other] = [await share(page), await browser.newPage({ serviceWorkers: 'block' })]
+  await other.route('**/schema-library-*.js', () => undefined)
+  await other.goto(link, { waitUntil: 'commit' })
+  await expect.poll(() => other.url()).not.toContain('schemas=')
+  await other.unrouteAll({ behavior: 'ignoreErrors' })
+  await other.reload()
+  await expect(schemaLine(other)).toBeVisible()
+  await other.close()
+})
+
 test('a draft under one of Kafka’s keys has a page of its own name', { tag: '@root' }, async ({ page, browser }) => {
   await openApi(page, 'UnregisterController', '?v=0')
   await editSchema(page, 'UnregisterControllerRequest', 'ReserveBerthRequest')

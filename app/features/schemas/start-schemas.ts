@@ -14,10 +14,13 @@ export const loadSchemaLibrary = async () =>
 
 /** Moves the schemas of a link out of the URL, before a page reads the rest of it. Resolves when they are in use. */
 export function consumeLinkedSchemas(): Promise<void> | undefined {
-  const [hash = '', fragment] = currentUrl().hash.split(SCHEMA_MARK)
+  const [hash = '', fragment = currentEntry()?.unreadSchemas] = currentUrl().hash.split(SCHEMA_MARK)
   if (fragment === undefined) return undefined
-  replaceUrl({ hash: hash === '#' ? '' : hash })
-  return loadSchemaLibrary().then((library) => library.borrowFromLink(fragment))
+  replaceUrl({ hash: hash === '#' ? '' : hash }, { unreadSchemas: fragment })
+  return loadSchemaLibrary().then(async (library) => {
+    await library.borrowFromLink(fragment)
+    replaceUrl({}, { unreadSchemas: undefined })
+  })
 }
 
 const mayHaveMessages = (): boolean => hasEntry(MESSAGE_SCHEMAS_KEY) === true || currentEntry()?.schemas !== undefined
