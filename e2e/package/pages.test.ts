@@ -94,7 +94,11 @@ describe('the pages', () => {
     expect(links).toContain('reference/types/#big-endian')
     const broken = [...links]
       .map((link) => link.split('#'))
-      .filter(([path, id]) => !readPage(`${path!}index.html`).includes(` id="${id!}"`))
+      // After `1.` comes the input of a calculator, which is no entry.
+      .filter(
+        ([path, id]) =>
+          !readPage(`${path!}index.html`).includes(id!.startsWith('1.') ? 'class="calculator' : ` id="${id!}"`),
+      )
     expect(broken).toEqual([])
   })
 
