@@ -21,6 +21,7 @@ import { loadSchemaLibrary } from '../features/schemas/start-schemas.ts'
 import { changeText } from '../pages/conversation/paste/insert-text.ts'
 import { listDocuments } from '../testing/browser-tab.ts'
 import { openDecode } from '../testing/stored-decode.ts'
+import { FORMS, java, packet } from '../testing/written-frames.ts'
 import { flushWrites } from '../ui/flush-writes.ts'
 import { withAsterisks } from '../workers/masked-text.ts'
 
@@ -41,38 +42,6 @@ const brokerConfig = (name: string) =>
   request(44, 1, { resources: [{ resourceType: 4, resourceName: '1', configs: [{ name, value: PASSWORD }] }] })
 const HEARTBEAT = exampleFrame(getApi('Heartbeat')!, 'request', 4)
 const ERROR = '10:30:51 INFO [Consumer clientId=billing-1] Heartbeat failed: REBALANCE_IN_PROGRESS'
-
-const pairs = (bytes: Uint8Array) => hexEncode(bytes, ' ').split(' ')
-const characters = (bytes: Uint8Array) => String.fromCharCode(...bytes).replace(/[^ -~]/g, '.')
-const rows = (bytes: Uint8Array, format: (row: Uint8Array, offset: string) => string) =>
-  Array.from({ length: Math.ceil(bytes.length / 16) }, (_, i) =>
-    format(bytes.subarray(16 * i, 16 * i + 16), (16 * i).toString(16).padStart(8, '0')),
-  ).join('\n')
-const groups = (row: Uint8Array) => hexEncode(row).replace(/.{4}(?=.)/g, '$& ')
-const java = (name: string, bytes: Uint8Array) => `byte[] ${name} = new byte[] {${new Int8Array(bytes).join(', ')}};`
-const packet = (bytes: Uint8Array, seq: number) => {
-  const length = (40 + bytes.length).toString(16).padStart(4, '0')
-  const head = `4500${length}00014000400600007f0000017f000001c3502384${seq.toString(16).padStart(8, '0')}000000015018ffff00000000`
-  const all = new Uint8Array([...Buffer.from(head, 'hex'), ...bytes])
-  const dump = rows(all, (row, at) => `\t0x${at.slice(4)}:  ${groups(row).padEnd(39)}  ${characters(row)}`)
-  return `08:00:01.000001 IP 127.0.0.1.50000 > 127.0.0.1.9092: Flags [P.], length ${bytes.length}\n${dump}`
-}
-
-const FORMS: Record<string, (bytes: Uint8Array) => string> = {
-  hex: (bytes) => hexText(bytes),
-  'hex in a log': (bytes) => `10:30:50 DEBUG sent ${hexEncode(bytes)} to node 1`,
-  base64: (bytes) => `frame = "${base64Encode(bytes)}"`,
-  Java: (bytes) => java('frame', bytes),
-  Go: (bytes) => `var frame = []byte{\n${rows(bytes, (row) => `\t0x${pairs(row).join(', 0x')},`)}\n}`,
-  'C with a column': (bytes) =>
-    `char frame[] = {\n${rows(bytes, (row) => `0x${pairs(row).join(', 0x')}, /* ${characters(row)} */`)}\n};`,
-  Python: (bytes) =>
-    `frame = b'${String.fromCharCode(...bytes).replace(/[^\w .=-]/g, (one) => `\\x${hexEncode(Uint8Array.of(one.charCodeAt(0)))}`)}'`,
-  xxd: (bytes) => rows(bytes, (row, at) => `${at}: ${groups(row).padEnd(39)}  ${characters(row)}`),
-  hexdump: (bytes) => rows(bytes, (row, at) => `${at}  ${hexText(row).padEnd(48)}  |${characters(row)}|`),
-  tcpdump: (bytes) => packet(bytes, 1),
-  'JSON Lines': (bytes) => JSON.stringify({ t: 1.5, stream: 0, dir: 'request', hex: hexEncode(bytes) }),
-}
 
 /** What the user sees of each frame, apart from its secrets. */
 const describeFrames = (paste: Paste, keep = (_: object) => true) =>
