@@ -68,8 +68,8 @@ let restedAt = 0
 let isLeaving = false
 
 /**
- * If the URL changes while a reload is under way, Chromium loads the old one without its entry. So from `beforeunload`
- * on, a new URL waits until the page is hidden, or is used again because it has stayed.
+ * If the URL changes while a reload is under way, Chromium and WebKit load the old one without its entry. So from
+ * `beforeunload` on, a new URL waits until the page is used again, because it has stayed or come back.
  */
 export function holdUrlWhileLeaving(): void {
   const release = (): void => {
@@ -78,7 +78,7 @@ export function holdUrlWhileLeaving(): void {
     flush()
   }
   addEventListener('beforeunload', () => (isLeaving = true))
-  for (const type of ['pagehide', 'keydown', 'pointerdown']) addEventListener(type, release, true)
+  for (const type of ['pageshow', 'keydown', 'pointerdown']) addEventListener(type, release, true)
 }
 
 export const currentUrl = (): PageUrl => pending?.url ?? location
