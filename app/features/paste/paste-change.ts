@@ -63,8 +63,11 @@ function followText(inBox: ShownText, text: string, change: PasteChange): Pick<P
   )
   if (pasted === 'all' || (!inBox.known && inBox.masks.length === 0)) return { masks: unread, known: null }
   const splice = toSplice(inBox.text, text, change.inserted ?? pasted)
-  // The user's choice of a form counts for all that the text can give.
-  const bound = form ? toKnown(inBox.known?.frames.filter((frame) => isUnreadable(frame, inBox.masks))) : inBox.known
+  // The user's choice counts for all that the text can give. Frames that were known of one part must not split another.
+  const choosesAnew = form || (change.part !== undefined && inBox.known?.changed === null)
+  const bound = choosesAnew
+    ? toKnown(inBox.known?.frames.filter((frame) => isUnreadable(frame, inBox.masks)))
+    : inBox.known
   return {
     masks: [...moveMasks(inBox.masks, splice), ...unread],
     known: moveKnown(bound, inBox.masks, splice, text.slice(splice.start, splice.end + splice.growth)),

@@ -253,9 +253,9 @@ function measureInput(input: StoredPaste['input']): number {
 }
 
 /** Without a `reading`, the frames are searched for. */
-function readInput({ reading, derived, masks }: StoredPaste, input: string | File): Partial<Pasted> {
+function readInput({ reading, derived, masks, part }: StoredPaste, input: string | File): Partial<Pasted> {
   const frames = reading ? readFrames(reading) : []
-  const known = toKnown(frames, reading?.isPartial ? null : [])
+  const known = toKnown(frames, reading?.isPartial || part ? null : [])
   if (derived?.isFile && known) {
     const parts = frames.map(({ bytes }) => new Uint8Array(bytes))
     return { file: new File(parts, 'Masked bytes'), known }
