@@ -13,6 +13,8 @@ import type { Paint } from '../process/colours.ts'
 /** A longer command is left out: `--open` shows any exchange. */
 const MAX_COMMAND_LENGTH = 200
 const MAX_SHOWN_BYTES = 12
+/** More checks with one reason are only counted. */
+const MAX_SKIPPED_IDS = 10
 
 const HEADINGS = {
   failed: ['error', 'FAILED', 'a client breaks'],
@@ -89,7 +91,7 @@ export function formatCheckReport(report: CheckReport, paint: Paint, opens: bool
     ...(passed.length > 0 ? [`Passed: ${ids(passed)}`] : []),
     ...Map.groupBy(skipped, ({ reason }) => reason)
       .entries()
-      .map(([reason, some]) => `Skipped (${visibleText(reason)}): ${ids(some)}`),
+      .map(([reason, some]) => `Skipped (${visibleText(reason)}): ${some.length > MAX_SKIPPED_IDS ? `${some.length} checks` : ids(some)}`),
     ...(unchecked.length > 0 ? [`Advertised, but not checked: ${unchecked.map(formatUnchecked).join(', ')}`] : []),
     ...(shortfall === undefined ? [] : [paint('error', visibleText(shortfall))]),
     `${formatCounts(report)}\n`,

@@ -99,6 +99,12 @@ it('omits a long command, and names --open once', async () => {
   expect([out.includes('Show'), out.match(/--open/g)]).toEqual([false, ['--open']])
 })
 
+it('names a few skipped checks, and counts many', async () => {
+  const { out } = await runWith(['check', await listenMalformed(), '--skip', 'split,joined'], '', NEVER)
+  expect(out).toContain('Skipped (--skip): split, joined\n')
+  expect(out).toMatch(/^Skipped \(api-versions failed\): \d\d checks$/m)
+})
+
 it('keeps an allowed failure in the JSON, and succeeds', async () => {
   const args = [
     'check',

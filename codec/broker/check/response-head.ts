@@ -67,12 +67,19 @@ export function findSizeFault(
 export function findIdFault(bytes: Uint8Array, request: Asked, sent: readonly Asked[]): Fault | undefined {
   const id = int32At(bytes, SIZE_BYTES)
   if (id === request.id) return undefined
-  const actual = `The correlation id is ${id}, but the request has ${request.id}.`
   const other = sent.find((one) => one.id === id)
+  const isEarly = other !== undefined && sent.indexOf(other) > sent.indexOf(request)
+  // The report shows the request that got the response, which is not the one whose response is due.
+  const actual = isEarly
+    ? `This request gets a response, with its correlation id ${id}. The earlier request, ${request.id}, has none yet.`
+    : `The correlation id is ${id}, but the request has ${request.id}.`
   const withCause = (cause: string, key?: string): Fault => new Fault(actual, { at: CORRELATION_ID, cause, key })
-  if (other?.hasAcks0 === true) return withCause('That is a response to Produce with Acks 0, which must get none.')
-  if (other && sent.indexOf(other) > sent.indexOf(request))
-    return withCause('That is the response to a later request: responses are out of order.', 'order')
+  if (other?.hasAcks0 === true)
+    return new Fault(`The broker responds to Produce with Acks 0: the response has that request’s correlation id, ${id}.`, {
+      at: CORRELATION_ID,
+      cause: 'Produce with Acks 0 must get none: a client takes it for the response to its next request.',
+    })
+  if (isEarly) return withCause('That is the response to a later request: responses are out of order.', 'order')
   return withCause(explainId(bytes, request, other), 'correlation-id')
 }
 
