@@ -254,6 +254,12 @@ export const PLANTED_MISTAKES: readonly PlantedMistake[] = [
       ListOffsets: (body) => has(body, 'timestamp', (time) => Number(time) >= 0) && set('isolationLevel', 0)(body),
     },
   },
+  ...['TopicId "d2lyZXNjb3BlLWNoZWNrLg"', 'body.Topics[0].TopicId'].map((words) => ({
+    id: 'topic-id',
+    words,
+    isWarning: true,
+    responses: { Metadata: set('topicId', 'A'.repeat(22), 'd2lyZXNjb3BlLWNoZWNrLg') },
+  })),
 ]
 
 /** By API, wrong values of fields. They are planted all at once, and `consistency` must name each. */

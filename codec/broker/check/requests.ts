@@ -39,8 +39,8 @@ function fitToVersion(fields: readonly FieldSchema[], body: Body, version: numbe
 }
 
 /** Fields whose values say nothing about a check. */
-const ROUTINE_FIELD = /^(?:clientSoftware|\w*[tT]imeoutMs$|replicaId$|topicId$|protocols$|assignments$)/
-const MAX_DESCRIBED_VALUES = 10
+const ROUTINE_FIELD = /^(?:clientSoftware|\w*[tT]imeoutMs$|replicaId$|protocols$|assignments$)/
+const MAX_DESCRIBED_VALUES = 11
 const MAX_QUOTED_LENGTH = 40
 
 const quote = (value: unknown): string =>

@@ -99,12 +99,12 @@ export class SubjectMatcher {
       match.asked.push(element)
       for (const key of keys) byKey.set(key, match)
     }
-    const extra: Field[][] = []
+    const extra: Field[] = []
     for (const element of structs.listed.flatMap((struct) => struct.get(listedArray.name).elements)) {
       const keys = identify(element, listedArray)
       const matches = keys.map((key) => byKey.get(keyOf(key)))
       for (const match of matches) if (match && match.listed.at(-1) !== element) match.listed.push(element)
-      if (!matches.some(Boolean)) extra.push(keys)
+      if (!matches.some(Boolean)) extra.push(keys[0]!)
     }
     const missing: Field[] = []
     for (const match of new Set(byKey.values())) {
@@ -119,10 +119,10 @@ export class SubjectMatcher {
     if (this.#listing === 'any') return
     const [first] = byKey.values()
     // One subject in place of another is one mistake.
-    for (const [i, keys] of extra.entries()) {
+    for (const [i, field] of extra.entries()) {
       // Of a name and an id, the wrong one is the one that the request uses.
       const used = missing[i] ?? (first && identify(first.asked[0]!, askedArray)[0])
-      const key = keys.find(({ name }) => name === used?.name) ?? keys[0]!
+      const key = used && listedArray.keys.includes(used.name) ? field.sibling(used.name) : field
       this.#reportExtra(listedArray, key, missing[i] ?? structs.asked[0]!.get(askedArray.name), i >= missing.length)
     }
     for (const key of missing.slice(extra.length))
