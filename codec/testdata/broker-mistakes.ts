@@ -47,6 +47,10 @@ const after =
 const batchesOf = (records: unknown) => [...listBatches(records as Uint8Array)]
 const sequenceOf = (records: unknown): number => Buffer.from(records as Uint8Array).readInt32BE(53)
 
+const hasLateFirstRecord = (records: unknown): boolean =>
+  BigInt([...listRecords(batchesOf(records)[0]!, () => undefined)][0]!.timestamp!) >
+  Buffer.from(records as Uint8Array).readBigInt64BE(27)
+
 /** Stores other records than were produced. */
 const storing = (change: (record: RecordValue) => RecordValue) => ({
   async Produce(body: Struct): Promise<void> {
@@ -260,6 +264,11 @@ export const PLANTED_MISTAKES: readonly PlantedMistake[] = [
     isWarning: true,
     responses: { Metadata: set('topicId', 'A'.repeat(22), 'd2lyZXNjb3BlLWNoZWNrLg') },
   })),
+  {
+    id: 'batch-header',
+    words: 'a BaseTimestamp before its first record',
+    responses: { Produce: after('records', hasLateFirstRecord, failing(87)) },
+  },
 ]
 
 /** By API, wrong values of fields. They are planted all at once, and `consistency` must name each. */

@@ -1,4 +1,5 @@
 /** The topic `orders` and the groups of the broker in memory: from the body of a request to that of its response. */
+import { crc32c } from '../bytes/crc32c.ts'
 import { hasRightChecksum, listBatches, listRecords } from '../records/walk-records.ts'
 import type { StructValue } from '../schema/types.ts'
 
@@ -21,7 +22,7 @@ function hasGap(log: readonly Stored[], batch: Buffer): boolean {
   const producerOf = (bytes: Buffer): Buffer => bytes.subarray(43, 53)
   const last = log.findLast(({ bytes }) => producerOf(bytes).equals(producerOf(batch)))?.bytes
   const sequence = batch.readInt32BE(53)
-  return sequence >= 0 && sequence !== (last ? last.readInt32BE(53) + last.readInt32BE(57) : 0)
+  return sequence !== (last ? last.readInt32BE(53) + last.readInt32BE(57) : 0)
 }
 
 const isFenced = (log: readonly Stored[], batch: Buffer): boolean =>
@@ -45,6 +46,10 @@ export class MemoryLogs {
     const base = log.at(-1)?.end ?? 0
     const isOpaque = traits.has('counts-batches') || (traits.has('compressed-is-one') && (bytes[22]! & 7) !== 0)
     if (!traits.has('keeps-base-offset')) bytes.writeBigInt64BE(BigInt(base))
+    if (bytes.readBigInt64BE(35) === -1n && !traits.has('keeps-max-timestamp')) {
+      bytes.writeBigInt64BE(BigInt(Math.max(...recordsOf(bytes).map(({ timestamp }) => Number(timestamp)))), 35)
+      bytes.writeUInt32BE(crc32c(bytes, 21, bytes.length), 17)
+    }
     log.push({ bytes, base, end: base + (isOpaque ? 1 : bytes.readInt32BE(23) + 1) })
     return base
   }
@@ -168,11 +173,15 @@ export class MemoryLogs {
     const hasNullKey = recordsOf(bytes).some(({ key }) => key === null)
     if (hasNullKey && traits.has('compacted')) return refuse(87)
     if (hasNullKey && traits.has('null-key-fails')) return refuse(-1)
+    if (traits.has('wants-no-epoch') && bytes.readInt32BE(12) !== -1) return refuse(2)
+    if (traits.has('wants-later-time') && bytes.readBigInt64BE(27) < (log.at(-1)?.bytes.readBigInt64BE(27) ?? 0n))
+      return refuse(87)
+    const hasSequence = traits.has('sequence-without-id') ? bytes.readInt32BE(53) >= 0 : bytes.readBigInt64BE(43) >= 0n
     const earlier = traits.has('stores-retry')
       ? undefined
       : log.find((one) => one.bytes.subarray(8).equals(bytes.subarray(8)))
-    if (!earlier && isFenced(log, bytes)) return refuse(47)
-    if (!earlier && !traits.has('stores-retry') && hasGap(log, bytes)) return refuse(45)
+    if (hasSequence && !earlier && isFenced(log, bytes)) return refuse(47)
+    if (hasSequence && !earlier && !traits.has('stores-retry') && hasGap(log, bytes)) return refuse(45)
     const base = earlier?.base ?? this.append(log, bytes)
     return { index, baseOffset: BigInt(base + (traits.has('reports-last-offset') ? bytes.readInt32BE(23) : 0)) }
   }

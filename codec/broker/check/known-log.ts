@@ -33,6 +33,8 @@ export interface BatchOptions extends Omit<RecordBatch, 'records'> {
   readonly valueLength?: number
   /** By the index of the record. */
   readonly shapes?: readonly RecordShape[]
+  /** The base timestamp is that of the earliest record, not of the first. */
+  readonly startsAtEarliest?: boolean
   /** Snappy without the framing of the Java client. */
   readonly isRawSnappy?: boolean
 }
@@ -80,7 +82,7 @@ export class KnownLog {
 
   /** Each record has its own key, which compaction keeps, and a later timestamp than those of earlier batches. */
   async makeBatch(count: number, now: number, options: BatchOptions = {}): Promise<WrittenBatch> {
-    const { valueLength = 0, shapes = [], isRawSnappy = false, ...header } = options
+    const { valueLength = 0, shapes = [], startsAtEarliest = false, isRawSnappy = false, ...header } = options
     const { producerId = -1n, producerEpoch = -1, baseSequence = -1 } = header
     const producer = { producerId: Number(producerId), producerEpoch, baseSequence }
     const start = Math.max(now, this.#lastTime + 1)
@@ -93,7 +95,7 @@ export class KnownLog {
       this.#lastTime = Math.max(this.#lastTime, record.timestamp)
       return record
     })
-    const baseTime = records[0]!.timestamp
+    const baseTime = startsAtEarliest ? Math.min(...records.map(({ timestamp }) => timestamp)) : records[0]!.timestamp
     const values = records.map(({ key, value, headers, timestamp }) => ({
       key,
       value,

@@ -23,6 +23,20 @@ const HEADERS = [
   { key: 'empty', value: EMPTY },
 ]
 
+const ZERO_PRODUCER = { producerEpoch: 0, baseSequence: 0 }
+/**
+ * Each differs from a batch of the Java producer in one respect. The sources are produce_set.go of sarama, which has
+ * set MaxTimestamp only since its pull request 3108, and recordBatch/v0 and produce/v3 of KafkaJS.
+ */
+const BATCH_VARIANTS: readonly (readonly [what: string, options: BatchOptions])[] = [
+  ['PartitionLeaderEpoch 0, as from sarama and KafkaJS', { partitionLeaderEpoch: 0 }],
+  ['ProducerEpoch 0 and BaseSequence 0 but no producer id, as from sarama and KafkaJS', ZERO_PRODUCER],
+  ['BaseSequence 0 again, which is no retry without a producer id', ZERO_PRODUCER],
+  ['a BaseTimestamp before its first record, as from KafkaJS', { startsAtEarliest: true, shapes: [{ delay: 2 }] }],
+  ['MaxTimestamp -1, as from older releases of sarama', { maxTimestamp: -1n }],
+  ['older timestamps than the batch before', { shapes: [{ delay: -60_000 }, { delay: -60_000 }] }],
+]
+
 async function roundTrip(topic: TopicClient, shapes: readonly RecordShape[], note: string): Promise<void> {
   await topic.roundTrip(await topic.makeBatch(shapes.length, { shapes }), { note })
 }
@@ -128,6 +142,17 @@ export const DEMANDING_CHECKS: readonly Check[] = [
             throw error
           }),
         )
+    },
+  },
+  {
+    id: 'batch-header',
+    expected: 'A batch is stored and comes back, whichever client has filled in its header.',
+    after: ['fetch'],
+    async run({ session, topic }) {
+      for (const [what, options] of BATCH_VARIANTS) {
+        const batch = await topic.makeBatch(2, options)
+        await session.tolerate(() => topic.roundTrip(batch, { note: `for a batch with ${what}` }))
+      }
     },
   },
   {
