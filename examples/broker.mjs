@@ -1,6 +1,6 @@
 /**
  * The broker of the course's stages: `node examples/broker.mjs 9092`
- * It keeps one topic in memory, and listens only on loopback. It has no groups or transactions, and stores a retry again.
+ * It keeps one topic in memory, and listens only on loopback. It has no groups or transactions.
  */
 import { EventEmitter, once } from 'node:events'
 import { createServer } from 'node:net'
@@ -10,7 +10,7 @@ const [HOST, NODE_ID] = ['127.0.0.1', 1]
 const [TOPIC, TOPIC_ID] = ['orders', '3Rprz7eSSfWZMA2bdIxRZg']
 const [OFFSET_OUT_OF_RANGE, UNKNOWN_TOPIC_OR_PARTITION, UNSUPPORTED_VERSION, INVALID_REQUEST] = [1, 3, 35, 42]
 const [LATEST, EARLIEST] = [-1n, -2n]
-const [MAGIC_AT, LAST_OFFSET_DELTA_AT] = [16, 23]
+const [MAGIC_AT, LAST_OFFSET_DELTA_AT, PRODUCER_ID_AT, RECORD_COUNT_AT] = [16, 23, 43, 57]
 const MAX_FRAME_BYTES = 100 * 1024 * 1024
 
 /** The versions that clients are told. The library also decodes the newer ones of stages 4, 6 and 7. */
@@ -30,7 +30,7 @@ const API_KEYS = APIS.map(({ name, minVersion, maxVersion }) => ({
 }))
 
 /** One log for each partition. `end` is the offset after the last record, of a log and of each batch. */
-const logs = [0, 1].map(() => ({ batches: [], end: 0n }))
+const logs = [0, 1].map(() => ({ batches: [], end: 0n, offsetsBySequence: new Map() }))
 const findLog = (topic, partition) => (topic === TOPIC ? logs[partition] : undefined)
 const events = new EventEmitter().setMaxListeners(0)
 let nextProducerId = 0n
@@ -59,7 +59,11 @@ function append(topic, { index, records }) {
   const isOneBatch = valueOf(decodeRecords(bytes)).length === 1 && bytes[MAGIC_AT] === 2
   const count = isOneBatch ? bytes.readInt32BE(LAST_OFFSET_DELTA_AT) + 1 : 0
   if (count < 1) return { index, errorCode: INVALID_REQUEST, baseOffset: -1n }
+  // A retry repeats the producer id, the epoch and the sequence number, and is stored only once.
+  const sequence = bytes.toString('hex', PRODUCER_ID_AT, RECORD_COUNT_AT)
+  if (log.offsetsBySequence.has(sequence)) return { index, baseOffset: log.offsetsBySequence.get(sequence) }
   const baseOffset = log.end
+  if (bytes.readBigInt64BE(PRODUCER_ID_AT) >= 0n) log.offsetsBySequence.set(sequence, baseOffset)
   bytes.writeBigInt64BE(baseOffset) // The CRC does not cover it.
   log.end += BigInt(count)
   log.batches.push({ bytes, end: log.end })

@@ -182,6 +182,7 @@ export class MemoryLogs {
       : log.find((one) => one.bytes.subarray(8).equals(bytes.subarray(8)))
     if (hasSequence && !earlier && isFenced(log, bytes)) return refuse(47)
     if (hasSequence && !earlier && !traits.has('stores-retry') && hasGap(log, bytes)) return refuse(45)
+    if (earlier && traits.has('refuses-retry')) return refuse(46)
     const base = earlier?.base ?? this.append(log, bytes)
     return { index, baseOffset: BigInt(base + (traits.has('reports-last-offset') ? bytes.readInt32BE(23) : 0)) }
   }

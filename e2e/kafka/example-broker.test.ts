@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { buildCommands } from '../../app/pages/exercises/client-commands.ts'
 import { javaArguments } from '../../scripts/kafka/installed.mjs'
 import { start } from '../../scripts/kafka/sessions.mjs'
+import { startMistakenProxy } from './mistaken-proxy.ts'
 
 const { brokerAddress, brokerCommand, clientCommands, tapAddress, tapCommand } = buildCommands()
 
@@ -47,10 +48,17 @@ it('the commands of the last unit print what it says, on the ports 9092 and 1909
   await expect.poll(tap.output).toMatch(/Metadata +v4.*Produce +v3.*ListOffsets +v1.*Fetch +v4/s)
 })
 
-it('the Java client lists, produces and consumes', async () => {
+it.each([false, true])('the Java client lists, produces and consumes (a response is lost: %s)', async (losesOne) => {
   const broker = shell(`exec ${brokerCommand} 0`)
   await broker.printed(/Listening.*\n/)
-  const address = /Listening on (\S+)/.exec(broker.output())![1]!
+  const direct = /Listening on (\S+)/.exec(broker.output())![1]!
+  let count = 0
+  const loseFirst = (): void => {
+    if (count++ === 0) throw new Error('The connection ends before the response.')
+  }
+  const proxy = await startMistakenProxy(Number(direct.split(':')[1]), { responses: { Produce: loseFirst } })
+  onTestFinished(proxy.stop)
+  const address = losesOne ? proxy.address : direct
   const output = await startForTest('java', [...javaArguments('PlainClient.java'), address]).done
   expect(output.match(/^(listed|read) .*/gm)).toEqual([
     'listed [orders]',

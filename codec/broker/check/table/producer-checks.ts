@@ -2,10 +2,10 @@
 import type { Field } from '../../../rules/field.ts'
 import { show } from '../../../rules/response/breach.ts'
 import type { WrittenBatch } from '../known-log.ts'
-import { expectError, expectNumber, expectOk, fail, hasCode, skip } from '../outcomes.ts'
+import { expectError, expectNumber, expectOk, fail, Fault, hasCode, skip } from '../outcomes.ts'
 import type { Session } from '../session.ts'
 import type { TopicClient } from '../topic-client.ts'
-import type { Check } from './check.ts'
+import type { Check, Probe } from './check.ts'
 
 export interface ProducerId {
   readonly producerId: bigint
@@ -37,13 +37,52 @@ async function initProducer(
   return reply
 }
 
+const DUPLICATE = 'duplicate'
+
+/** Of the mistakes around a retry, only a duplicate is known to give a client a wrong result. */
+function softenRetryFault(error: unknown): never {
+  throw error instanceof Fault && error.details.key !== DUPLICATE ? error.with({ isMild: true }) : error
+}
+
 async function expectDeduplicated(topic: TopicClient, batch: WrittenBatch, note: string): Promise<void> {
-  const [{ offset }, end] = [batch.records[0]!.place!, topic.log.ends.get(topic.first)]
+  const { offset } = batch.records[0]!.place!
   // A duplicate would have two places.
   topic.log.forget(batch.records)
   const result = await topic.offer(topic.first, batch, { note })
   expectOk(result)
-  expectNumber(result.get('BaseOffset'), offset, [[end ?? NaN, 'The retry is stored again, as a duplicate.']])
+  const field = result.get('BaseOffset')
+  const [stored] = field.number > offset ? await topic.peek(topic.first, field.number) : []
+  if (stored?.records.some((record) => record.offset > offset && topic.log.find(record) === batch.records[0]))
+    fail(`The batch is stored at offset ${offset}, and again at offset ${field.number}.`, {
+      at: field,
+      cause: 'A producer repeats a batch whose response was lost. Consumers then get each record and its duplicate.',
+      key: DUPLICATE,
+    })
+  expectNumber(field, offset, [[undefined, 'A retry gets the offset at which the batch was stored.']])
+}
+
+async function expectRetries({ session, topic }: Probe): Promise<void> {
+      if (topic.misreportsOffsets) skip('it needs the right BaseOffset')
+      const producer = readProducerId(await initProducer(session))
+      const make = (baseSequence: number): Promise<WrittenBatch> => topic.makeBatch(2, { ...producer, baseSequence })
+      const [first, second, third] = [await make(0), await make(2), await make(4)]
+      for (const batch of [first, second, third]) await topic.produce([[topic.first, batch]])
+      await expectDeduplicated(topic, third, 'with a batch that was acknowledged just before')
+      await expectDeduplicated(topic, first, 'with a batch that was acknowledged before two others')
+      const result = await topic.offer(topic.first, await make(8), {
+        note: 'with the sequence number 8, where 6 is due',
+      })
+      expectError(result, 'OUT_OF_ORDER_SEQUENCE_NUMBER', [[0, 'After a lost batch, the records get out of order.']])
+      await session.prefer('After a batch in a new epoch, the producer’s old epoch is refused.', async () => {
+        const next = { ...producer, producerEpoch: producer.producerEpoch + 1, baseSequence: 0 }
+        await topic.produce([[topic.first, await topic.makeBatch(1, next)]])
+        topic.log.ends.clear()
+        expectError(
+          await topic.offer(topic.first, await make(6), { note: 'in an old epoch' }),
+          'INVALID_PRODUCER_EPOCH',
+          [],
+        )
+      })
 }
 
 export const PRODUCER_CHECKS: readonly Check[] = [
@@ -88,29 +127,6 @@ export const PRODUCER_CHECKS: readonly Check[] = [
     expected: 'A repeated batch of an idempotent producer is stored once, and a batch after a gap is refused.',
     after: ['producer-id', 'offsets'],
     unless: ['sequence'],
-    isMild: true,
-    async run({ session, topic }) {
-      if (topic.misreportsOffsets) skip('it needs the right BaseOffset')
-      const producer = readProducerId(await initProducer(session))
-      const make = (baseSequence: number): Promise<WrittenBatch> => topic.makeBatch(2, { ...producer, baseSequence })
-      const [first, second, third] = [await make(0), await make(2), await make(4)]
-      for (const batch of [first, second, third]) await topic.produce([[topic.first, batch]])
-      await expectDeduplicated(topic, third, 'with a batch that was acknowledged just before')
-      await expectDeduplicated(topic, first, 'with a batch that was acknowledged before two others')
-      const result = await topic.offer(topic.first, await make(8), {
-        note: 'with the sequence number 8, where 6 is due',
-      })
-      expectError(result, 'OUT_OF_ORDER_SEQUENCE_NUMBER', [[0, 'After a lost batch, the records get out of order.']])
-      await session.prefer('After a batch in a new epoch, the producer’s old epoch is refused.', async () => {
-        const next = { ...producer, producerEpoch: producer.producerEpoch + 1, baseSequence: 0 }
-        await topic.produce([[topic.first, await topic.makeBatch(1, next)]])
-        topic.log.ends.clear()
-        expectError(
-          await topic.offer(topic.first, await make(6), { note: 'in an old epoch' }),
-          'INVALID_PRODUCER_EPOCH',
-          [],
-        )
-      })
-    },
+    run: (probe) => expectRetries(probe).catch(softenRetryFault),
   },
 ]
