@@ -73,6 +73,13 @@ const storing = (change: (record: RecordValue) => RecordValue) => ({
   },
 })
 
+/** Replaces each array with this name. */
+const replacing =
+  (field: string, change: (elements: Struct[]) => Struct[]) =>
+  (body: Struct): void => {
+    for (const struct of findStructs(body, field)) struct[field] &&= change(struct[field] as Struct[])
+  }
+
 const failing = (code: number) => set('errorCode', code)
 const hiding = (code: number) => set('errorCode', 0, code)
 const failingInVersion = (broken: number) => (body: Struct, _: Struct, version: number) =>
@@ -268,6 +275,32 @@ export const PLANTED_MISTAKES: readonly PlantedMistake[] = [
     id: 'batch-header',
     words: 'a BaseTimestamp before its first record',
     responses: { Produce: after('records', hasLateFirstRecord, failing(87)) },
+  },
+  {
+    id: 'create-topics',
+    words: 'of those in DescribeConfigs',
+    isWarning: true,
+    responses: { CreateTopics: replacing('configs', (all) => all.filter(({ name }) => name !== 'segment.ms')) },
+  },
+  {
+    id: 'consistency',
+    words: 'agree on the default of a config',
+    only: 'create-topics,configs',
+    isWarning: true,
+    responses: { CreateTopics: set('value', 'compact', 'delete') },
+  },
+  {
+    id: 'consistency',
+    words: 'the same authorized operations',
+    only: 'describe,metadata',
+    isWarning: true,
+    responses: { DescribeTopicPartitions: set('topicAuthorizedOperations', 8) },
+  },
+  {
+    id: 'cluster',
+    words: 'Node 7 is not in Metadata',
+    isWarning: true,
+    responses: { DescribeCluster: replacing('brokers', (all) => all.flatMap((one) => [one, { ...one, brokerId: 7 }])) },
   },
 ]
 

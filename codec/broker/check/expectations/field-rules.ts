@@ -34,7 +34,9 @@ export type FieldRule = {
 const NOT_REQUESTED = -(2 ** 31)
 const INTERNAL_TOPICS: readonly unknown[] = ['__consumer_offsets', '__transaction_state']
 /** The ConfigSource of a config that is set for the topic itself. */
-const SET_FOR_TOPIC = 1
+export const SET_FOR_TOPIC = 1
+/** That of a config which nobody has set. Other sources can differ between a broker and its controller. */
+const DEFAULT_CONFIG = 5
 const [BOOLEAN, STRING, INT, LONG, LIST] = [1, 2, 3, 5, 7]
 /** Configs that every topic has, with their ConfigType. */
 export const COMMON_CONFIGS: ReadonlyMap<string, number> = new Map([
@@ -131,6 +133,14 @@ const CLUSTER_RULES: readonly FieldRule[] = [
     expected:
       'A broker with OffsetForLeaderEpoch gives each leader an epoch. Without one, consumers miss a truncation.',
     holds: ({ number }, { session }) => number !== -1 || !session.apis.has('OffsetForLeaderEpoch'),
+  },
+  {
+    at: [
+      ...within(DESCRIBED, 'TopicAuthorizedOperations'),
+      ...within(['Metadata', 'DescribeCluster'], 'ClusterAuthorizedOperations'),
+    ],
+    expected: 'Each API gives the same authorized operations for a topic, and for the cluster.',
+    sameFor: (field) => (field.number > 0 ? showValue(field.sibling('Name').value) : undefined),
   },
   onRequest('Metadata.Topics.TopicAuthorizedOperations', 'IncludeTopicAuthorizedOperations'),
   onRequest('Metadata.ClusterAuthorizedOperations', 'IncludeClusterAuthorizedOperations'),
@@ -325,6 +335,15 @@ const ADMIN_RULES: readonly FieldRule[] = [
       findElement(askedTopic(situation).get('Configs'), 'Name', field.sibling('Name').value)
         ? field.number === SET_FOR_TOPIC
         : field.number > SET_FOR_TOPIC,
+  },
+  {
+    at: ['CreateTopics.Topics.Configs.Value', `${CONFIGS}.Value`],
+    expected: 'CreateTopics and DescribeConfigs agree on the default of a config.',
+    sameFor: (field) =>
+      field.sibling('ConfigSource').number === DEFAULT_CONFIG &&
+      field.parent.sibling('ResourceType').number !== RESOURCE_TYPES.broker
+        ? showValue(field.sibling('Name'))
+        : undefined,
   },
   {
     at: [`${CONFIGS}.ConfigSource`],

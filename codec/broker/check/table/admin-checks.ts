@@ -2,7 +2,7 @@
 import type { Field } from '../../../rules/field.ts'
 import { show } from '../../../rules/response/breach.ts'
 import { describeConfigs, findConfig, RESOURCE_TYPES } from '../configs.ts'
-import { COMMON_CONFIGS } from '../expectations/field-rules.ts'
+import { COMMON_CONFIGS, SET_FOR_TOPIC } from '../expectations/field-rules.ts'
 import { expectError, expectExactError, expectOk, fail, findElement, hasCode, skip } from '../outcomes.ts'
 import type { Body } from '../requests.ts'
 import type { CallOptions } from '../session.ts'
@@ -33,6 +33,18 @@ async function lacksBrokers({ session, topic }: Probe): Promise<boolean> {
     hasCode(result, 'CLUSTER_AUTHORIZATION_FAILED') ||
     Number(findConfig(result, key)?.get('Value').value) > topic.nodeCount
   )
+}
+
+/** `configs` are those of a new topic. What is set for the existing one can be internal, so it does not count. */
+async function expectAllConfigs({ session, topic }: Probe, configs: Field): Promise<void> {
+  if (configs.elements.length === 0) return
+  const described = await session.aside(() => describeConfigs(session, { resourceName: topic.name }))
+  const missing = (described?.get('Configs').elements ?? [])
+    .filter((one) => one.get('ConfigSource').number > SET_FOR_TOPIC)
+    .map((one) => one.get('Name'))
+    .filter((name) => !findElement(configs, 'Name', name.value))
+  if (missing[0])
+    fail(`Configs lacks ${missing.length} of those in DescribeConfigs, such as ${show(missing[0])}.`, { at: configs })
 }
 
 /** All requests name the same topic, so a broker that ignores ValidateOnly gets only one. */
@@ -74,7 +86,11 @@ export const ADMIN_CHECKS: readonly Check[] = [
       )
       // Otherwise the made-up topic exists by now.
       if (!passed.has('validate-only')) return
-      expectOk(await ask({ numPartitions: 3, configs: [{ name: 'retention.ms', value: '3600000' }] }, 'with a config'))
+      const valid = await ask({ numPartitions: 3, configs: [{ name: 'retention.ms', value: '3600000' }] }, 'with a config')
+      expectOk(valid)
+      await session.prefer('CreateTopics returns all configs that DescribeConfigs gives a topic (KIP-525).', () =>
+        expectAllConfigs(probe, valid.get('Configs')),
+      )
       if (version >= FIRST_WITH_DEFAULTS) {
         const cause = 'From v4 on, -1 asks for the broker’s default (KIP-464).'
         expectOk(await ask({ numPartitions: -1 }, 'with the default number of partitions'), [[undefined, cause]])
@@ -174,6 +190,11 @@ export const ADMIN_CHECKS: readonly Check[] = [
             at: described,
           })
       }
+      await session.prefer('DescribeCluster has no broker that Metadata lacks.', () => {
+        for (const id of brokers.elements.map((one) => one.get('BrokerId')))
+          if (!findElement(metadata.get('Brokers'), 'NodeId', id.value))
+            fail(`Node ${show(id)} is not in Metadata.`, { at: id })
+      })
       if (reply.version === 0) return
       await session.prefer('A broker refuses to describe the controllers (KIP-919).', async () => {
         const refusal = await session.call('DescribeCluster', { endpointType: CONTROLLERS }, { version })
