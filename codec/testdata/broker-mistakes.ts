@@ -80,6 +80,10 @@ const replacing =
     for (const struct of findStructs(body, field)) struct[field] &&= change(struct[field] as Struct[])
   }
 
+const splitByPartition = replacing('topics', (topics) =>
+  topics.flatMap((topic) => (topic.partitions as Struct[]).map((one) => ({ ...topic, partitions: [one] }))),
+)
+
 const failing = (code: number) => set('errorCode', code)
 const hiding = (code: number) => set('errorCode', 0, code)
 const failingInVersion = (broken: number) => (body: Struct, _: Struct, version: number) =>
@@ -301,6 +305,27 @@ export const PLANTED_MISTAKES: readonly PlantedMistake[] = [
     words: 'Node 7 is not in Metadata',
     isWarning: true,
     responses: { DescribeCluster: replacing('brokers', (all) => all.flatMap((one) => [one, { ...one, brokerId: 7 }])) },
+  },
+  ...Object.entries({ OffsetCommit: 'commit-values', OffsetForLeaderEpoch: 'read-only-apis' }).map(([api, only]) => ({
+    id: 'consistency',
+    words: 'one element for each topic',
+    only,
+    isWarning: true,
+    responses: { [api]: splitByPartition },
+  })),
+  {
+    id: 'consistency',
+    words: 'one element for each group',
+    only: 'group-list',
+    isWarning: true,
+    responses: { ListGroups: replacing('groups', (all) => [...all, ...all]) },
+  },
+  {
+    id: 'consistency',
+    words: 'is missing',
+    only: 'read-only-apis',
+    isWarning: true,
+    responses: { DescribeGroups: replacing('groups', (all) => all.slice(0, 1)) },
   },
 ]
 

@@ -6,6 +6,7 @@ import type { Layout } from '../../layout/layout.ts'
 import { Field } from '../../rules/field.ts'
 import { Channel, INTERRUPTED } from './channel.ts'
 import { expectThrottle, type Warn } from './expectations/knowledge.ts'
+import { findRepeat } from './expectations/repeats.ts'
 import { type JudgedResponse, judgeResponse, type OwnRecords } from './judge-response.ts'
 import { Fault, type FaultDetails, Halt, Skip, skip } from './outcomes.ts'
 import { type Body, buildRequest, type SentRequest } from './requests.ts'
@@ -211,6 +212,10 @@ export class Session {
     const exchange = this.#exchanges.get(body.layout)!
     const object: Warn = (fault) => void this.notes.objections.push(fault.with({ exchange }))
     expectThrottle(body, object)
+    // A broken rule can be the same mistake, and knows whether a client breaks.
+    const breaksRule = this.notes.objections.some(({ details }) => details.exchange === exchange && details.isMismatch)
+    const repeat = breaksRule ? undefined : findRepeat(body)
+    if (repeat) object(repeat)
     for (const fault of this.compareFields(body, exchange.request)) object(fault)
   }
 

@@ -21,17 +21,19 @@ const CREATING_APIS = new Set([
 ])
 /** As a resource type, and as "any" in the filter of DescribeAcls. */
 const [TOPIC, CLIENT_METRICS, ANY] = [2, 16, 1]
+const SECOND_TOPIC_ID = 'd2lyZXNjb3BlLWNoZWNrMg'
 
+/** Arrays have two elements, so that it shows if a broker reads only the first, or repeats a topic for each partition. */
 function listBodies(name: string, version: number): Readonly<Record<string, Body>> {
-  const names = { name, topic: name, topicName: name, topicId: UNKNOWN_TOPIC_ID }
-  const withIndexes = [{ ...names, partitionIndexes: [0], partitions: [0] }]
-  const withFields = (fields: Body): Body[] => [
-    { ...names, partitions: [{ partition: 0, partitionIndex: 0, ...fields }] },
-  ]
-  const group = { groupId: name, topics: withIndexes }
+  const [both, indexes] = [[name, `${name}-2`], [0, 1]]
+  const topics = both.map((one, i) => ({ name: one, topic: one, topicName: one, topicId: i ? SECOND_TOPIC_ID : UNKNOWN_TOPIC_ID }))
+  const withIndexes = topics.map((topic) => ({ ...topic, partitionIndexes: indexes, partitions: indexes }))
+  const withFields = (fields: Body): Body[] =>
+    topics.map((topic) => ({ ...topic, partitions: indexes.map((i) => ({ partition: i, partitionIndex: i, ...fields })) }))
+  const groups = both.map((groupId) => ({ groupId, topics: withIndexes }))
   return {
     ApiVersions: SOFTWARE,
-    ConsumerGroupDescribe: { groupIds: [name] },
+    ConsumerGroupDescribe: { groupIds: both },
     DescribeAcls: {
       resourceTypeFilter: TOPIC,
       resourceNameFilter: name,
@@ -42,29 +44,29 @@ function listBodies(name: string, version: number): Readonly<Record<string, Body
     },
     DescribeClientQuotas: { components: [{ entityType: 'client-id', matchType: 0, match: name }] },
     DescribeCluster: {},
-    DescribeConfigs: { resources: [{ resourceType: TOPIC, resourceName: name, configurationKeys: null }] },
+    DescribeConfigs: { resources: both.map((resourceName) => ({ resourceType: TOPIC, resourceName, configurationKeys: null })) },
     // A broker could take an empty array for null, which asks for all tokens.
     DescribeDelegationToken: { owners: [{ principalType: 'User', principalName: name }] },
-    DescribeGroups: { groups: [name] },
+    DescribeGroups: { groups: both },
     DescribeLogDirs: { topics: withIndexes },
     DescribeProducers: { topics: withIndexes },
     DescribeQuorum: { topics: withFields({}) },
-    DescribeShareGroupOffsets: { groups: [group] },
-    DescribeTopicPartitions: { topics: [names] },
-    DescribeTransactions: { transactionalIds: [name] },
-    DescribeUserScramCredentials: { users: [names] },
+    DescribeShareGroupOffsets: { groups },
+    DescribeTopicPartitions: { topics },
+    DescribeTransactions: { transactionalIds: both },
+    DescribeUserScramCredentials: { users: both.map((user) => ({ name: user })) },
     Fetch: { maxWaitMs: 0, minBytes: 1, topics: withFields({ partitionMaxBytes: 1 }) },
-    FindCoordinator: { key: name, coordinatorKeys: [name] },
+    FindCoordinator: { key: name, coordinatorKeys: both },
     ListConfigResources: { resourceTypes: [CLIENT_METRICS] },
     ListGroups: {},
     ListOffsets: { replicaId: -1, topics: withFields({ timestamp: -1n }), timeoutMs: 1000 },
     ListPartitionReassignments: { topics: withIndexes },
     ListTransactions: { producerIdFilters: [2n ** 62n] },
-    Metadata: metadataBody(version, version < 4 ? [] : [name]),
-    OffsetFetch: { ...group, groups: [group] },
+    Metadata: metadataBody(version, version < 4 ? [] : both),
+    OffsetFetch: { ...groups[0], groups },
     OffsetForLeaderEpoch: { replicaId: -1, topics: withFields({}) },
-    ShareGroupDescribe: { groupIds: [name] },
-    StreamsGroupDescribe: { groupIds: [name] },
+    ShareGroupDescribe: { groupIds: both },
+    StreamsGroupDescribe: { groupIds: both },
   }
 }
 
