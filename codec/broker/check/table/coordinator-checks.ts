@@ -7,6 +7,8 @@ import type { Check, Probe } from './check.ts'
 import { addressOf, askMetadata, isReachedNode } from './metadata-checks.ts'
 
 const OFFSET = 100
+/** Neither an int32 nor a float holds it. */
+const LARGE_OFFSET = 2 ** 40 + 1
 const FROM_OUTSIDE = 'from outside a group'
 const METADATA = 'wirescope é'
 const KEEPS_METADATA = 'OffsetFetch returns the metadata that was committed with the offset.'
@@ -167,10 +169,15 @@ export const COORDINATOR_CHECKS: readonly Check[] = [
           await expectEpoch(probe, result, epochs?.get(partition))
         }
       }
+      await session.prefer('A committed offset is an int64.', async () => {
+        expectOk(await commit(probe, outsiderOf(group), LARGE_OFFSET))
+        expectNumber(await fetchCommitted(probe, group), LARGE_OFFSET)
+      })
       await session.prefer('A commit for a partition that does not exist is refused.', async () => {
         const index = topic.partitionCount + 1000
-        const results = await commitAll(probe, outsiderOf(group), [toCommit(index, OFFSET)])
+        const results = await commitAll(probe, outsiderOf(group), [toCommit(index, OFFSET), toCommit(topic.first, OFFSET)])
         expectError(findPartition(results, index), 'UNKNOWN_TOPIC_OR_PARTITION', [])
+        expectOk(findPartition(results, topic.first), [[undefined, 'The error of one partition does not affect another.']])
       })
     },
   },

@@ -190,6 +190,13 @@ export const LOG_CHECKS: readonly Check[] = [
     async run({ session, topic }) {
       const result = await topic.fetch(topic.first, (await topic.findEnd()) + FAR)
       expectExactError(result, 'OFFSET_OUT_OF_RANGE', 'Without exactly this error, a consumer never resets its offset.')
+      // With followers, another producer's record can be in the log, but still above the high watermark.
+      if (topic.nodeCount === 1)
+        await session.prefer('The range of a log ends at its next offset.', async () => {
+          const offset = (await topic.findEnd()) + 1
+          const near = await topic.fetch(topic.first, offset, { note: 'for one offset beyond the end' })
+          if (near.get('HighWatermark').number < offset) expectError(near, 'OFFSET_OUT_OF_RANGE', [])
+        })
       await session.prefer('A Fetch before the start of the log gets OFFSET_OUT_OF_RANGE.', async () =>
         expectError(await topic.fetch(topic.first, -1, { partitionMaxBytes: 1 }), 'OFFSET_OUT_OF_RANGE', []),
       )
@@ -284,6 +291,13 @@ export const LOG_CHECKS: readonly Check[] = [
       expectError(await topic.fetch(index, 0), unknown, ifNone)
       if (passed.has('list-offsets')) expectError(await topic.listOffset(index, LATEST), unknown, ifNone)
       if (passed.has('produce')) expectError(await topic.offer(index, await topic.makeBatch(1)), unknown, ifNone)
+      await session.prefer('The partitions of a topic are numbered from 0 to one less than their count.', async () => {
+        for (const near of [topic.partitionCount, -1]) expectError(await topic.fetch(near, 0), unknown, ifNone)
+      })
+      if (passed.has('list-offsets'))
+        await session.prefer('In ListOffsets, the error of one partition does not affect another.', async () =>
+          expectOk(findPartition((await topic.listOffsets([index, topic.first], LATEST)).get('Topics'), topic.first)),
+        )
       const isById = session.versionOf('Fetch') >= BY_TOPIC_ID.Fetch!
       const result = await topic.fetch(0, 0, { names: { topic: madeUpName, topicId: UNKNOWN_TOPIC_ID } })
       expectError(result, isById ? 'UNKNOWN_TOPIC_ID' : unknown, ifNone)
