@@ -91,7 +91,10 @@ export function formatCheckReport(report: CheckReport, paint: Paint, opens: bool
     ...(passed.length > 0 ? [`Passed: ${ids(passed)}`] : []),
     ...Map.groupBy(skipped, ({ reason }) => reason)
       .entries()
-      .map(([reason, some]) => `Skipped (${visibleText(reason)}): ${some.length > MAX_SKIPPED_IDS ? `${some.length} checks` : ids(some)}`),
+      .map(
+        ([reason, some]) =>
+          `Skipped (${visibleText(reason)}): ${some.length > MAX_SKIPPED_IDS ? `${some.length} checks` : ids(some)}`,
+      ),
     ...(unchecked.length > 0 ? [`Advertised, but not checked: ${unchecked.map(formatUnchecked).join(', ')}`] : []),
     ...(shortfall === undefined ? [] : [paint('error', visibleText(shortfall))]),
     `${formatCounts(report)}\n`,

@@ -115,7 +115,7 @@ async function check(args: Arguments, io: Io): Promise<number> {
   const runId = crypto.randomUUID().slice(0, 8)
   if (allowsWrites)
     io.note(
-      `Writing to the topic ${quotedText(topic!)}: it will stay, with about 320 records (330 kB). So will the offsets, empty groups and transactional ids named ${prefixOfRun(runId)}-….`,
+      `Writing to the topic ${quotedText(topic!)}: it will stay, with about 330 records (330 kB). So will the offsets, empty groups and transactional ids named ${prefixOfRun(runId)}-….`,
     )
   const cancel = new AbortController()
   const stopped = io.stopped()

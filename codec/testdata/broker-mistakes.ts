@@ -331,9 +331,16 @@ export const PLANTED_MISTAKES: readonly PlantedMistake[] = [
     id: 'out-of-range',
     words: 'one offset beyond the end',
     isWarning: true,
-    responses: { Fetch: after('fetchOffset', (offset) => Number(offset) > 0 && Number(offset) < 100, set('errorCode', -1, 1)) },
+    responses: {
+      Fetch: after('fetchOffset', (offset) => Number(offset) > 0 && Number(offset) < 100, set('errorCode', -1, 1)),
+    },
   },
-  { id: 'unknown-partition', words: 'numbered from 0', isWarning: true, responses: { Fetch: after('partition', (index) => index === 2, set('errorCode', -1, 3)) } },
+  {
+    id: 'unknown-partition',
+    words: 'numbered from 0',
+    isWarning: true,
+    responses: { Fetch: after('partition', (index) => index === 2, set('errorCode', -1, 3)) },
+  },
   {
     id: 'unknown-partition',
     words: 'In ListOffsets, the error of one partition',
@@ -346,7 +353,12 @@ export const PLANTED_MISTAKES: readonly PlantedMistake[] = [
     isWarning: true,
     responses: { OffsetCommit: after('partitionIndex', (index) => Number(index) > 1, failing(3)) },
   },
-  { id: 'commit-values', words: 'is an int64', isWarning: true, requests: { OffsetCommit: set('committedOffset', 1n, 2n ** 40n + 1n) } },
+  {
+    id: 'commit-values',
+    words: 'is an int64',
+    isWarning: true,
+    requests: { OffsetCommit: set('committedOffset', 1n, 2n ** 40n + 1n) },
+  },
 ]
 
 /** By API, wrong values of fields. They are planted all at once, and `consistency` must name each. */

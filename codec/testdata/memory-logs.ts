@@ -174,14 +174,14 @@ export class MemoryLogs {
     if (hasNullKey && traits.has('compacted')) return refuse(87)
     if (hasNullKey && traits.has('null-key-fails')) return refuse(-1)
     if (traits.has('wants-no-epoch') && bytes.readInt32BE(12) !== -1) return refuse(2)
-    if (traits.has('wants-later-time') && bytes.readBigInt64BE(27) < (log.at(-1)?.bytes.readBigInt64BE(27) ?? 0n))
-      return refuse(87)
     const hasSequence = traits.has('sequence-without-id') ? bytes.readInt32BE(53) >= 0 : bytes.readBigInt64BE(43) >= 0n
     const earlier = traits.has('stores-retry')
       ? undefined
       : log.find((one) => one.bytes.subarray(8).equals(bytes.subarray(8)))
     if (hasSequence && !earlier && isFenced(log, bytes)) return refuse(47)
     if (hasSequence && !earlier && !traits.has('stores-retry') && hasGap(log, bytes)) return refuse(45)
+    const isOlder = bytes.readBigInt64BE(27) < (log.at(-1)?.bytes.readBigInt64BE(27) ?? 0n)
+    if (isOlder && !hasSequence && traits.has('wants-later-time')) return refuse(87)
     if (earlier && traits.has('refuses-retry')) return refuse(46)
     const base = earlier?.base ?? this.append(log, bytes)
     return { index, baseOffset: BigInt(base + (traits.has('reports-last-offset') ? bytes.readInt32BE(23) : 0)) }

@@ -65,9 +65,9 @@ it('closes only the connection that sends what it cannot handle', async () => {
   expect(await send(requestOf('metadata'))).not.toBe('')
 })
 
-it('passes `wirescope check`, with three warnings', async () => {
+it('passes `wirescope check`, with four warnings', async () => {
   const args = ['check', `127.0.0.1:${await listen()}`, '--topic', 'orders', '--allow-writes', '--timeout', '600']
   const { status, out } = await runWith(args, '', { stopped: () => new Promise(() => undefined) })
   expect(status, out).toBe(0)
-  expect(out.match(/(?<=^WARNING )[\w-]+/gm)).toEqual(['timestamp', 'retry', 'corrupt'])
+  expect(out.match(/(?<=^WARNING )[\w-]+/gm)).toEqual(['timestamp', 'retry', 'batch-header', 'corrupt'])
 })

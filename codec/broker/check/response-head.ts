@@ -75,10 +75,13 @@ export function findIdFault(bytes: Uint8Array, request: Asked, sent: readonly As
     : `The correlation id is ${id}, but the request has ${request.id}.`
   const withCause = (cause: string, key?: string): Fault => new Fault(actual, { at: CORRELATION_ID, cause, key })
   if (other?.hasAcks0 === true)
-    return new Fault(`The broker responds to Produce with Acks 0: the response has that request’s correlation id, ${id}.`, {
-      at: CORRELATION_ID,
-      cause: 'Produce with Acks 0 must get none: a client takes it for the response to its next request.',
-    })
+    return new Fault(
+      `The broker responds to Produce with Acks 0: the response has that request’s correlation id, ${id}.`,
+      {
+        at: CORRELATION_ID,
+        cause: 'Produce with Acks 0 must get none: a client takes it for the response to its next request.',
+      },
+    )
   if (isEarly) return withCause('That is the response to a later request: responses are out of order.', 'order')
   return withCause(explainId(bytes, request, other), 'correlation-id')
 }

@@ -86,7 +86,10 @@ export const ADMIN_CHECKS: readonly Check[] = [
       )
       // Otherwise the made-up topic exists by now.
       if (!passed.has('validate-only')) return
-      const valid = await ask({ numPartitions: 3, configs: [{ name: 'retention.ms', value: '3600000' }] }, 'with a config')
+      const valid = await ask(
+        { numPartitions: 3, configs: [{ name: 'retention.ms', value: '3600000' }] },
+        'with a config',
+      )
       expectOk(valid)
       await session.prefer('CreateTopics returns all configs that DescribeConfigs gives a topic (KIP-525).', () =>
         expectAllConfigs(probe, valid.get('Configs')),

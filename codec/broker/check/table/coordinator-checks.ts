@@ -175,9 +175,14 @@ export const COORDINATOR_CHECKS: readonly Check[] = [
       })
       await session.prefer('A commit for a partition that does not exist is refused.', async () => {
         const index = topic.partitionCount + 1000
-        const results = await commitAll(probe, outsiderOf(group), [toCommit(index, OFFSET), toCommit(topic.first, OFFSET)])
+        const results = await commitAll(probe, outsiderOf(group), [
+          toCommit(index, OFFSET),
+          toCommit(topic.first, OFFSET),
+        ])
         expectError(findPartition(results, index), 'UNKNOWN_TOPIC_OR_PARTITION', [])
-        expectOk(findPartition(results, topic.first), [[undefined, 'The error of one partition does not affect another.']])
+        expectOk(findPartition(results, topic.first), [
+          [undefined, 'The error of one partition does not affect another.'],
+        ])
       })
     },
   },

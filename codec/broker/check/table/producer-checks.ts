@@ -62,27 +62,27 @@ async function expectDeduplicated(topic: TopicClient, batch: WrittenBatch, note:
 }
 
 async function expectRetries({ session, topic }: Probe): Promise<void> {
-      if (topic.misreportsOffsets) skip('it needs the right BaseOffset')
-      const producer = readProducerId(await initProducer(session))
-      const make = (baseSequence: number): Promise<WrittenBatch> => topic.makeBatch(2, { ...producer, baseSequence })
-      const [first, second, third] = [await make(0), await make(2), await make(4)]
-      for (const batch of [first, second, third]) await topic.produce([[topic.first, batch]])
-      await expectDeduplicated(topic, third, 'with a batch that was acknowledged just before')
-      await expectDeduplicated(topic, first, 'with a batch that was acknowledged before two others')
-      const result = await topic.offer(topic.first, await make(8), {
-        note: 'with the sequence number 8, where 6 is due',
-      })
-      expectError(result, 'OUT_OF_ORDER_SEQUENCE_NUMBER', [[0, 'After a lost batch, the records get out of order.']])
-      await session.prefer('After a batch in a new epoch, the producer’s old epoch is refused.', async () => {
-        const next = { ...producer, producerEpoch: producer.producerEpoch + 1, baseSequence: 0 }
-        await topic.produce([[topic.first, await topic.makeBatch(1, next)]])
-        topic.log.ends.clear()
-        expectError(
-          await topic.offer(topic.first, await make(6), { note: 'in an old epoch' }),
-          'INVALID_PRODUCER_EPOCH',
-          [],
-        )
-      })
+  if (topic.misreportsOffsets) skip('it needs the right BaseOffset')
+  const producer = readProducerId(await initProducer(session))
+  const make = (baseSequence: number): Promise<WrittenBatch> => topic.makeBatch(2, { ...producer, baseSequence })
+  const [first, second, third] = [await make(0), await make(2), await make(4)]
+  for (const batch of [first, second, third]) await topic.produce([[topic.first, batch]])
+  await expectDeduplicated(topic, third, 'with a batch that was acknowledged just before')
+  await expectDeduplicated(topic, first, 'with a batch that was acknowledged before two others')
+  const result = await topic.offer(topic.first, await make(8), {
+    note: 'with the sequence number 8, where 6 is due',
+  })
+  expectError(result, 'OUT_OF_ORDER_SEQUENCE_NUMBER', [[0, 'After a lost batch, the records get out of order.']])
+  await session.prefer('After a batch in a new epoch, the producer’s old epoch is refused.', async () => {
+    const next = { ...producer, producerEpoch: producer.producerEpoch + 1, baseSequence: 0 }
+    await topic.produce([[topic.first, await topic.makeBatch(1, next)]])
+    topic.log.ends.clear()
+    expectError(
+      await topic.offer(topic.first, await make(6), { note: 'in an old epoch' }),
+      'INVALID_PRODUCER_EPOCH',
+      [],
+    )
+  })
 }
 
 export const PRODUCER_CHECKS: readonly Check[] = [

@@ -25,11 +25,22 @@ const SECOND_TOPIC_ID = 'd2lyZXNjb3BlLWNoZWNrMg'
 
 /** Arrays have two elements, so that it shows if a broker reads only the first, or repeats a topic for each partition. */
 function listBodies(name: string, version: number): Readonly<Record<string, Body>> {
-  const [both, indexes] = [[name, `${name}-2`], [0, 1]]
-  const topics = both.map((one, i) => ({ name: one, topic: one, topicName: one, topicId: i ? SECOND_TOPIC_ID : UNKNOWN_TOPIC_ID }))
+  const [both, indexes] = [
+    [name, `${name}-2`],
+    [0, 1],
+  ]
+  const topics = both.map((one, i) => ({
+    name: one,
+    topic: one,
+    topicName: one,
+    topicId: i ? SECOND_TOPIC_ID : UNKNOWN_TOPIC_ID,
+  }))
   const withIndexes = topics.map((topic) => ({ ...topic, partitionIndexes: indexes, partitions: indexes }))
   const withFields = (fields: Body): Body[] =>
-    topics.map((topic) => ({ ...topic, partitions: indexes.map((i) => ({ partition: i, partitionIndex: i, ...fields })) }))
+    topics.map((topic) => ({
+      ...topic,
+      partitions: indexes.map((i) => ({ partition: i, partitionIndex: i, ...fields })),
+    }))
   const groups = both.map((groupId) => ({ groupId, topics: withIndexes }))
   return {
     ApiVersions: SOFTWARE,
@@ -44,7 +55,9 @@ function listBodies(name: string, version: number): Readonly<Record<string, Body
     },
     DescribeClientQuotas: { components: [{ entityType: 'client-id', matchType: 0, match: name }] },
     DescribeCluster: {},
-    DescribeConfigs: { resources: both.map((resourceName) => ({ resourceType: TOPIC, resourceName, configurationKeys: null })) },
+    DescribeConfigs: {
+      resources: both.map((resourceName) => ({ resourceType: TOPIC, resourceName, configurationKeys: null })),
+    },
     // A broker could take an empty array for null, which asks for all tokens.
     DescribeDelegationToken: { owners: [{ principalType: 'User', principalName: name }] },
     DescribeGroups: { groups: both },
