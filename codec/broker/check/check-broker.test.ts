@@ -3,10 +3,10 @@ import { checkBroker } from './check-broker.ts'
 import { BROKER_CHECKS } from './table/checks.ts'
 import type { CheckOptions, CheckReport } from './types.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
-import { encodeFrame, encodeRecords, loadCodecs } from '../../index.ts'
+import { encodeRecords, loadCodecs } from '../../index.ts'
 import { PLANTED_MISTAKES } from '../../testdata/broker-mistakes.ts'
 import { MemoryBroker } from '../../testdata/memory-broker.ts'
-import { inApi, type Tamper, withoutTail, withSize, withSurplus } from '../../testdata/tampering.ts'
+import { inApi, refuseFlexibly, type Tamper, withoutTail, withSize, withSurplus } from '../../testdata/tampering.ts'
 
 beforeAll(loadCodecs)
 
@@ -49,12 +49,6 @@ const foreignBatch = (count = 1, more = {}) =>
       ...more,
     },
   ])
-
-function refuseFlexibly(bytes: Buffer, version: number) {
-  const body = { errorCode: 35, apiKeys: [{ apiKey: 18, minVersion: 0, maxVersion: 4 }] }
-  const header = { correlationId: bytes.readInt32BE(4) }
-  return version > 4 ? Buffer.from(encodeFrame({ side: 'response', apiKey: 18, version: 4, header, body })) : bytes
-}
 
 /** Where fields start in Fetch v4 and Produce v3, for the topic "orders". */
 const FETCH = { topicCount: 0x0c, partitionCount: 0x18, recordsLength: 0x36, baseOffset: 0x3a }
