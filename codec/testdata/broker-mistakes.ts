@@ -80,6 +80,21 @@ const replacing =
     for (const struct of findStructs(body, field)) struct[field] &&= change(struct[field] as Struct[])
   }
 
+/** Lists each topic among all that a request has named before. */
+function creatingOnDemand(): NonNullable<PlantedMistake['responses']> {
+  const named = new Set<unknown>()
+  return {
+    Metadata(body, { topics }) {
+      const listed = body.topics as Struct[]
+      for (const { name } of (topics ?? []) as Struct[]) named.add(name)
+      if (topics !== null) return
+      for (const name of named)
+        if (!listed.some((one) => one.name === name))
+          listed.push({ ...listed[0], name, ...('topicId' in listed[0]! && { topicId: 'Q'.repeat(22) }) })
+    },
+  }
+}
+
 const splitByPartition = replacing('topics', (topics) =>
   topics.flatMap((topic) => (topic.partitions as Struct[]).map((one) => ({ ...topic, partitions: [one] }))),
 )
@@ -275,6 +290,18 @@ export const PLANTED_MISTAKES: readonly PlantedMistake[] = [
     isWarning: true,
     responses: { Metadata: set('topicId', 'A'.repeat(22), 'd2lyZXNjb3BlLWNoZWNrLg') },
   })),
+  {
+    id: 'read-only-apis',
+    words: 'Metadata ignores AllowAutoTopicCreation false',
+    isWarning: true,
+    responses: creatingOnDemand(),
+  },
+  {
+    id: 'create-topics',
+    words: 'with the config min.insync.replicas',
+    isWarning: true,
+    responses: { CreateTopics: after('name', (name) => name === 'min.insync.replicas', failing(40)) },
+  },
   {
     id: 'batch-header',
     words: 'a BaseTimestamp before its first record',

@@ -33,7 +33,7 @@ export interface JudgedResponse {
   readonly objections: readonly Fault[]
 }
 
-const WELL_FORMED = 'A response has exactly the fields of its version.'
+const WELL_FORMED = 'A response has exactly the fields of its version, and what they hold is intact.'
 
 export type OwnRecords = Pick<KnownLog, 'isOwn' | 'isOwnBatch'>
 

@@ -11,6 +11,22 @@ import { addressOf, askMetadata, askToCreate, FIRST_WITH_DEFAULTS } from './meta
 
 /** As an EndpointType. */
 const CONTROLLERS = 2
+/** What applications set for their topics, such as Kafka Streams and Connect for their internal ones. */
+const USUAL_CONFIGS = Object.entries({
+  'cleanup.policy': 'compact,delete',
+  'compression.type': 'producer',
+  'delete.retention.ms': '86400000',
+  'flush.messages': '1000',
+  'flush.ms': '1000',
+  'max.message.bytes': '2097152',
+  'message.timestamp.type': 'CreateTime',
+  'min.compaction.lag.ms': '0',
+  'min.insync.replicas': '1',
+  'retention.bytes': '-1',
+  'segment.bytes': '52428800',
+  'segment.ms': '600000',
+  'unclean.leader.election.enable': 'false',
+}).map(([name, value]) => ({ name, value }))
 const INVALID_TOPICS = [
   [{ numPartitions: 0 }, 'no partitions', 'INVALID_PARTITIONS'],
   [{ replicationFactor: 0 }, 'no replicas', 'INVALID_REPLICATION_FACTOR'],
@@ -91,6 +107,10 @@ export const ADMIN_CHECKS: readonly Check[] = [
         'with a config',
       )
       expectOk(valid)
+      for (const config of USUAL_CONFIGS)
+        await session.prefer('CreateTopics accepts the usual configs of a topic.', async () =>
+          expectOk(await ask({ configs: [config] }, `with the config ${config.name}`)),
+        )
       await session.prefer('CreateTopics returns all configs that DescribeConfigs gives a topic (KIP-525).', () =>
         expectAllConfigs(probe, valid.get('Configs')),
       )

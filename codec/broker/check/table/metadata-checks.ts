@@ -34,6 +34,9 @@ export const FIRST_WITH_DEFAULTS = 4
 /** So that this broker leads two. */
 const PARTITIONS_PER_BROKER = 2
 
+/** A broker may create the topic that Metadata names, so no other API gets these names. */
+export const nameForMetadata = ({ madeUpName }: Probe): string => `${madeUpName}-metadata`
+
 /** Asks for these topics, or for all where the version could create them. */
 export function metadataBody(version: number, names?: readonly string[]): Body {
   const all = version === 0 ? [] : null
@@ -306,9 +309,10 @@ export const METADATA_CHECKS: readonly Check[] = [
     id: 'client-id',
     expected: 'The client id of a request can be null, empty, long or not ASCII.',
     after: ['metadata'],
-    async run({ session, topic, passed, madeUpName }) {
+    async run(probe) {
+      const { session, topic, passed } = probe
       const version = session.versionOf('Metadata')
-      const body = metadataBody(version, [passed.has('topic') ? topic.name : madeUpName])
+      const body = metadataBody(version, [passed.has('topic') ? topic.name : nameForMetadata(probe)])
       const ask = async (clientId: string | null): Promise<void> => {
         const [channel, note] = [
           await session.open(),
@@ -327,20 +331,19 @@ export const METADATA_CHECKS: readonly Check[] = [
   },
   {
     id: 'unknown-topic',
-    expected: 'Metadata lists each unknown topic with UNKNOWN_TOPIC_OR_PARTITION, and does not create it.',
+    expected: 'Metadata lists each unknown topic with UNKNOWN_TOPIC_OR_PARTITION.',
     after: ['metadata'],
     unless: ['client-id'],
-    async run({ session, madeUpName }) {
+    async run(probe) {
+      const [{ session }, name] = [probe, nameForMetadata(probe)]
       if (session.versionOf('Metadata') < FIRST_HARMLESS_VERSION) skip('before v4, Metadata can create the topic')
-      const long = madeUpName.padEnd(LONG_NAME, 'x')
+      const long = name.padEnd(LONG_NAME, 'x')
       const expectUnknown = async (names: readonly string[]): Promise<void> => {
         const reply = await askMetadata(session, names)
-        for (const name of names) expectMissingTopic(expectListed(reply, name), session.warn)
+        for (const one of names) expectMissingTopic(expectListed(reply, one), session.warn)
       }
-      await expectUnknown([madeUpName])
-      await expectUnknown([madeUpName, `${madeUpName}-2`]).catch(
-        blame('It differs from a passed request only in a second topic.'),
-      )
+      await expectUnknown([name])
+      await expectUnknown([name, `${name}-2`]).catch(blame('It differs from a passed request only in a second topic.'))
       await expectUnknown([long]).catch(blame(`It differs from a passed request only in a name of ${LONG_NAME} bytes.`))
     },
   },

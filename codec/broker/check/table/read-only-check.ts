@@ -1,11 +1,12 @@
 /** Each advertised version of each read-only API gets a harmless request, which names only what is made up. */
 import { getApi } from '../../../catalog/apis.ts'
+import { show } from '../../../rules/response/breach.ts'
 import { READ_ONLY_APIS } from '../../send/policy.ts'
-import { Fault } from '../outcomes.ts'
+import { fail, Fault } from '../outcomes.ts'
 import type { Body } from '../requests.ts'
 import { SOFTWARE } from '../session.ts'
 import type { Check, Probe } from './check.ts'
-import { metadataBody, UNKNOWN_TOPIC_ID } from './metadata-checks.ts'
+import { askMetadata, metadataBody, nameForMetadata, UNKNOWN_TOPIC_ID } from './metadata-checks.ts'
 import { reportVersions } from './version-checks.ts'
 
 /** docs/send.md lists these as able to create an internal topic. */
@@ -92,6 +93,25 @@ function isKnown({ faults }: Probe, { details: { exchange, silence } }: Fault): 
   })
 }
 
+/** Kafka creates a topic only after it has responded that the topic is unknown, so this comes late in a run. */
+async function expectNoneCreated(probe: Probe): Promise<void> {
+  const { session, madeUpName } = probe
+  const names = ((await session.aside(() => askMetadata(session)))?.get('Topics').elements ?? []).map((one) =>
+    one.get('Name'),
+  )
+  const [ofMetadata, ofOthers] = [
+    names.find(({ value }) => String(value).startsWith(nameForMetadata(probe))),
+    names.find(({ value }) => value === madeUpName),
+  ]
+  const at = ofMetadata ?? ofOthers
+  if (!at) return
+  const cause = ofMetadata ? 'Metadata ignores AllowAutoTopicCreation false.' : 'An API other than Metadata creates it.'
+  fail(`The made-up topic ${show(at)} now exists.`, {
+    at,
+    cause: `${cause} Delete the topics that begin with “${madeUpName}”.`,
+  })
+}
+
 export const READ_ONLY_CHECK: Check = {
   id: 'read-only-apis',
   expected: 'Each advertised version of a read-only API gets a well-formed response, with an error code or without.',
@@ -101,9 +121,10 @@ export const READ_ONLY_CHECK: Check = {
     const faults: Fault[] = []
     const tryApi = async (api: string, min: number, max: number): Promise<void> => {
       const { lo, hi } = getApi(api)!.versions
+      const name = api === 'Metadata' ? nameForMetadata(probe) : madeUpName
       for (let version = Math.min(max, hi); version >= Math.max(min, lo); version--)
         try {
-          await session.call(api, listBodies(madeUpName, version)[api]!, { version, repeatOn: [] })
+          await session.call(api, listBodies(name, version)[api]!, { version, repeatOn: [] })
         } catch (error) {
           if (!(error instanceof Fault) || error.details.silence === 'unreachable') throw error
           if (!isKnown(probe, error)) faults.push(error.with({ isMild: error.details.isMismatch }))
@@ -118,5 +139,6 @@ export const READ_ONLY_CHECK: Check = {
     } finally {
       reportVersions(session, faults)
     }
+    await session.prefer('No request creates a topic that it only asks about.', () => expectNoneCreated(probe))
   },
 }

@@ -151,7 +151,9 @@ export const DEMANDING_CHECKS: readonly Check[] = [
     async run({ session, topic }) {
       for (const [what, options] of BATCH_VARIANTS) {
         const batch = await topic.makeBatch(2, options)
-        await session.tolerate(() => topic.roundTrip(batch, { note: `for a batch with ${what}` }))
+        await session.tolerate(() => topic.roundTrip(batch, { note: `for a batch with ${what}` }), {
+          cause: `It differs from a batch that has passed only by ${what}.`,
+        })
       }
     },
   },

@@ -5,6 +5,7 @@ import { LATEST } from '../expectations/offsets.ts'
 import { type FetchedBatch, listFetched } from '../expectations/records.ts'
 import type { WrittenBatch } from '../known-log.ts'
 import {
+  blame,
   expectError,
   expectExactError,
   expectNumber,
@@ -295,7 +296,9 @@ export const TRANSACTION_CHECKS: readonly Check[] = [
       })
       await successor.end(true)
       await awaitStable(probe, committed)
-      await expectDelivered(probe, startOf(open), committed)
+      await expectDelivered(probe, startOf(open), committed).catch(
+        blame('This transaction was open when InitProducerId came for its id. That must abort it.'),
+      )
       await expectCoordinatorRules(probe)
     },
   },
