@@ -4,12 +4,8 @@ import { runWith } from '../../cli/testing/fake-io.ts'
 import { requestOf } from '../../cli/testing/scripted-broker.ts'
 import { API, loadCodecs, type StructValue } from '../../codec/index.ts'
 import { frameValue } from '../../codec/public/codec.ts'
-import {
-  FIELD_MISTAKES,
-  findStructs,
-  PLANTED_MISTAKES,
-  type PlantedMistake,
-} from '../../codec/testdata/broker-mistakes.ts'
+import { findStructs, PLANTED_MISTAKES, type PlantedMistake } from '../../codec/testdata/broker-mistakes.ts'
+import { FIELD_MISTAKES } from '../../codec/testdata/field-mistakes.ts'
 import { type Kafka, startKafka } from '../../scripts/kafka/brokers.mjs'
 import { startMistakenProxy } from './mistaken-proxy.ts'
 import { sendFrame } from './send-frame.ts'

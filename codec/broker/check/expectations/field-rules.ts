@@ -1,6 +1,6 @@
 /**
  * What Apache Kafka puts into the fields that are no check's subject. Each rule applies to every response of a run, in
- * every version that has the field, and only warns. To cover a field, add a row, and a mistake to broker-mistakes.ts.
+ * every version that has the field, and only warns. To cover a field, add a row, and a mistake to field-mistakes.ts.
  */
 import type { Field } from '../../../rules/field.ts'
 import type { Value } from '../../../schema/types.ts'

@@ -100,7 +100,7 @@ async function expectNoneCreated(probe: Probe): Promise<void> {
     one.get('Name'),
   )
   const [ofMetadata, ofOthers] = [
-    names.find(({ value }) => String(value).startsWith(nameForMetadata(probe))),
+    names.find(({ value }) => typeof value === 'string' && value.startsWith(nameForMetadata(probe))),
     names.find(({ value }) => value === madeUpName),
   ]
   const at = ofMetadata ?? ofOthers
