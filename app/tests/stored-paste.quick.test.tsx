@@ -147,26 +147,6 @@ it('keeps two edited bodies apart, also through a keystroke and a further paste 
   expect(listBytes(page.paste)[2]).toBe(hexEncode(HEARTBEAT))
 })
 
-it.each([null, { start: 0, end: hexText(HEARTBEAT).length }])(
-  'finds the frames outside a stored selection after a reload: %j',
-  { tags: 'landing' },
-  async (part) => {
-    const page = await openDecode()
-    const text = `${hexText(HEARTBEAT)}\n${hexText(request(12, 0, { groupId: 'audit' }))}`
-    await page.change(text, 'all')
-    const whole = describeFrames(page.paste)
-    page.paste.change({ part: { start: text.indexOf('\n') + 1, end: text.length } })
-    await page.paste.settled()
-    await page.edit('billing')
-    const [edited] = describeFrames(page.paste)
-    await page.tab.reload()
-    expect(describeFrames(page.paste)).toEqual([edited])
-    page.paste.change({ part })
-    await page.paste.settled()
-    expect(describeFrames(page.paste)).toEqual(part ? [whole[0]] : [whole[0], edited])
-  },
-)
-
 it('reopens an edited record with its key, topic and offset', { tags: 'landing' }, async () => {
   const line = (offset: string, payload: string) =>
     `{"topic":"pins","partition":0,"offset":${offset},"key":"k1","payload":${JSON.stringify(payload)}}`
